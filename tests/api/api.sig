@@ -1088,10 +1088,13 @@ public interface dev.distributedlock.store.record.RecordStore extends java.lang.
   public abstract java.util.concurrent.CompletionStage<java.util.Map<java.lang.String, dev.distributedlock.store.record.RecordStore$Stored>> list(java.lang.String, int);
   public abstract java.util.concurrent.CompletionStage<java.util.Map<java.lang.String, java.lang.Object>> probe();
   public default boolean expiresValues();
+  public default int batchSize(dev.distributedlock.store.record.RecordStore$Swap$Type);
+  public default int batchWindow();
   public default java.util.Optional<dev.distributedlock.store.record.WaitingRoom> waitingRoom();
-  public default java.util.concurrent.CompletionStage<java.util.List<dev.distributedlock.store.record.RecordStore$Stored>> swapAll(java.util.List<dev.distributedlock.store.record.RecordStore$Swap>);
+  public default java.util.concurrent.CompletionStage<java.util.Map<dev.distributedlock.LockKey, dev.distributedlock.store.record.RecordStore$Outcome>> swapAll(java.util.List<dev.distributedlock.store.record.RecordStore$Swap>);
   public default java.util.concurrent.CompletionStage<java.util.Map<java.lang.String, dev.distributedlock.store.record.RecordStore$Stored>> listAfter(java.lang.String, int);
   public default void close();
+  public static final int MAX_BATCHED_VALUE = 2048;
 }
 
 public final class dev.distributedlock.store.record.RecordStore$Outcome extends java.lang.Record {
@@ -1121,6 +1124,7 @@ public final class dev.distributedlock.store.record.RecordStore$Swap extends jav
   public dev.distributedlock.LockKey key();
   public dev.distributedlock.store.record.RecordStore$Outcome written(long);
   public dev.distributedlock.store.record.RecordStore$Stored seen();
+  public dev.distributedlock.store.record.RecordStore$Swap$Type type();
   public dev.distributedlock.store.record.RecordStore$Swap(dev.distributedlock.LockKey, dev.distributedlock.store.record.RecordStore$Stored, java.lang.String);
   public dev.distributedlock.store.record.RecordStore$Swap(dev.distributedlock.LockKey, dev.distributedlock.store.record.RecordStore$Stored, java.lang.String, java.lang.String);
   public final boolean equals(java.lang.Object);
@@ -1129,6 +1133,14 @@ public final class dev.distributedlock.store.record.RecordStore$Swap extends jav
   public java.lang.String name();
   public java.lang.String next();
   public java.util.List<java.lang.String> holders();
+}
+
+public final class dev.distributedlock.store.record.RecordStore$Swap$Type extends java.lang.Enum<dev.distributedlock.store.record.RecordStore$Swap$Type> {
+  public static dev.distributedlock.store.record.RecordStore$Swap$Type valueOf(java.lang.String);
+  public static dev.distributedlock.store.record.RecordStore$Swap$Type[] values();
+  public static final dev.distributedlock.store.record.RecordStore$Swap$Type CREATE;
+  public static final dev.distributedlock.store.record.RecordStore$Swap$Type REMOVE;
+  public static final dev.distributedlock.store.record.RecordStore$Swap$Type REPLACE;
 }
 
 public interface dev.distributedlock.store.record.WaitingRoom {
@@ -1290,6 +1302,15 @@ public interface dev.distributedlock.store.tck.BatchRenewalsContract extends dev
   public default void renewalInABatchNeverShortensALease();
 }
 
+public interface dev.distributedlock.store.tck.BatchedWritesContract extends dev.distributedlock.store.tck.StoreSubject {
+  public abstract dev.distributedlock.store.record.RecordStore records();
+  public abstract dev.distributedlock.store.tck.LossyConnection<dev.distributedlock.store.record.RecordStore> openLossyRecords();
+  public default void batchNeitherWritesNorConfirmsAValueThatHasChanged();
+  public default void batchWhoseReplyIsLostIsNotReportedAsRejected();
+  public default void busyAndInvalidKeysFailNoOtherCall();
+  public default void fullBatchesWithTheLongestKeysAndValuesAreWritten();
+}
+
 public interface dev.distributedlock.store.tck.DeadlockContract extends dev.distributedlock.store.tck.StoreSubject {
   public default void deadlocksAreResolvedAgainAndAgain();
   public default void eachOfTwentyDeadlocksAtATimeHasOneVictim();
@@ -1350,6 +1371,7 @@ public abstract class dev.distributedlock.store.tck.RecordStoreContract extends 
   public final dev.distributedlock.store.LockStore unreachable();
   public final dev.distributedlock.store.record.RecordStore records();
   public final dev.distributedlock.store.tck.LossyConnection<dev.distributedlock.store.LockStore> openLossyStore();
+  public final dev.distributedlock.store.tck.LossyConnection<dev.distributedlock.store.record.RecordStore> openLossyRecords();
   public final dev.distributedlock.store.tck.StoreView storeView();
 }
 

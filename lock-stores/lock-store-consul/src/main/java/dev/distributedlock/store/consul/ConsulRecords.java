@@ -22,10 +22,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.record.RecordStore;
@@ -40,6 +42,11 @@ final class ConsulRecords implements RecordStore, WaitingRoom {
 	private static final String TRANSACTION = "/v1/txn";
 
 	private static final String KEYS = "/v1/kv/";
+
+	/** The limit for a transaction. */
+	private static final int MAX_OPERATIONS = 64;
+
+	private static final int OPERATIONS_OF_A_REMOVAL = 3;
 
 	private final ConsulCalls calls;
 
@@ -63,29 +70,71 @@ final class ConsulRecords implements RecordStore, WaitingRoom {
 
 	@Override
 	public CompletionStage<Outcome> swap(Swap swap, Change change) {
-		ConsulRoomKeys room = new ConsulRoomKeys(this.root, swap.key());
-		String next = swap.next();
-		List<String> operations = new ArrayList<>(room.conditions(change));
-		operations.addAll(operations(swap));
-		operations.addAll((next != null) ? room.operations(change, next) : List.of(room.removeAll()));
-		return this.calls.send(TRANSACTION, Operations.transaction(operations))
+		return this.calls.send(TRANSACTION, Operations.transaction(operations(swap, change)))
 			.thenCompose(
 					(response) -> response.isDone() ? CompletableFuture.completedStage(written(swap, response.pairs()))
 							: read(swap.key()).thenApply(Outcome::rejected));
 	}
 
 	@Override
-	public CompletionStage<List<Stored>> swapAll(List<Swap> swaps) {
-		String operations = Operations
-			.transaction(swaps.stream().flatMap((swap) -> operations(swap).stream()).toList());
-		return this.calls.sendRenewals(TRANSACTION, operations).thenApply((response) -> {
-			Map<String, Stored> pairs = response.pairs();
-			return response.isDone() ? swaps.stream().map((swap) -> written(swap, pairs).stored()).toList() : List.of();
+	public int batchSize(Swap.Type type) {
+		return MAX_OPERATIONS / ((type == Swap.Type.REMOVE) ? OPERATIONS_OF_A_REMOVAL : 1);
+	}
+
+	@Override
+	public CompletionStage<Map<LockKey, Outcome>> swapAll(List<Swap> swaps) {
+		List<String> operations = swaps.stream().flatMap((swap) -> operations(swap, Change.NONE).stream()).toList();
+		BiFunction<String, String, CompletionStage<ConsulResponse>> sender = (swaps.get(0).type() == Swap.Type.REPLACE)
+				? this.calls::sendRenewals : this.calls::send;
+		return sender.apply(TRANSACTION, Operations.transaction(operations)).thenCompose((response) -> {
+			if (response.isDone()) {
+				Map<String, Stored> pairs = response.pairs();
+				return CompletableFuture.completedStage(
+						swaps.stream().collect(Collectors.toMap(Swap::key, (swap) -> written(swap, pairs))));
+			}
+			int each = operations.size() / swaps.size();
+			List<LockKey> changed = response.failedOperations()
+				.map((i) -> swaps.get(i / each).key())
+				.distinct()
+				.toList();
+			return readAll(changed, sender).thenApply((pairs) -> changed.stream()
+				.collect(Collectors.toMap((key) -> key, (key) -> Outcome.rejected(stored(key, pairs)))));
+		});
+	}
+
+	/**
+	 * Reads keys in a transaction. It fails if some do not exist, and is then repeated
+	 * without them. A 'get-tree' would not fail, but return all longer keys as well.
+	 */
+	private CompletionStage<Map<String, Stored>> readAll(List<LockKey> keys,
+			BiFunction<String, String, CompletionStage<ConsulResponse>> sender) {
+		if (keys.isEmpty()) {
+			return CompletableFuture.completedStage(Map.of());
+		}
+		List<String> reads = keys.stream().map((key) -> Operations.get(name(key.value()))).toList();
+		return sender.apply(TRANSACTION + "?consistent", Operations.transaction(reads)).thenCompose((response) -> {
+			if (response.isDone()) {
+				return CompletableFuture.completedStage(response.pairs());
+			}
+			List<LockKey> existing = new ArrayList<>(keys);
+			if (!existing.removeAll(response.failedOperations().map(keys::get).toList())) {
+				throw LockStoreException.nonRetryable("Consul responded to a read with " + response.status());
+			}
+			return readAll(existing, sender);
 		});
 	}
 
 	private Outcome written(Swap swap, Map<String, Stored> pairs) {
 		return swap.written(stored(swap.key(), pairs).version());
+	}
+
+	private List<String> operations(Swap swap, Change change) {
+		ConsulRoomKeys room = new ConsulRoomKeys(this.root, swap.key());
+		String next = swap.next();
+		List<String> operations = new ArrayList<>(room.conditions(change));
+		operations.addAll(operations(swap));
+		operations.addAll((next != null) ? room.operations(change, next) : List.of(room.removeAll()));
+		return operations;
 	}
 
 	private List<String> operations(Swap swap) {

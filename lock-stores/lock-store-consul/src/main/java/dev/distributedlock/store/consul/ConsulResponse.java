@@ -26,7 +26,9 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.record.RecordStore.Stored;
@@ -64,6 +66,11 @@ record ConsulResponse(int status, String body, long index) {
 	/** Returns why a transaction had no effect, or an empty string if it succeeded. */
 	String problem() {
 		return (this.status == 409) ? objects().stream().findFirst().map((error) -> error.get("What")).orElse("") : "";
+	}
+
+	/** Returns the positions of the operations that made a transaction fail. */
+	Stream<Integer> failedOperations() {
+		return objects().stream().map((error) -> error.get("OpIndex")).filter(Objects::nonNull).map(Integer::valueOf);
 	}
 
 	/** Returns the keys in the response, with their values if it has them. */

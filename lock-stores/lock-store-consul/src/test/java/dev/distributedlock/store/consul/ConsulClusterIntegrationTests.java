@@ -18,6 +18,7 @@ package dev.distributedlock.store.consul;
 import java.util.UUID;
 
 import dev.distributedlock.store.record.RecordStore;
+import dev.distributedlock.store.tck.BatchedWritesContract;
 import dev.distributedlock.store.tck.RecordStoreContract;
 import dev.distributedlock.store.tck.WaitingRoomContract;
 import dev.distributedlock.testsupport.ConsulServer;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Tag;
  * servers.
  */
 @Tag("proof")
-class ConsulClusterIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
+class ConsulClusterIntegrationTests extends RecordStoreContract implements WaitingRoomContract, BatchedWritesContract {
 
 	private static ConsulServer.Cluster cluster;
 

@@ -23,6 +23,7 @@ import java.util.UUID;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.record.RecordStore;
+import dev.distributedlock.store.tck.BatchedWritesContract;
 import dev.distributedlock.store.tck.LossyConnection;
 import dev.distributedlock.store.tck.RecordStoreContract;
 import dev.distributedlock.store.tck.WaitingRoomContract;
@@ -37,7 +38,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Runs the store contract tests on a single server.
  */
-class ConsulLockStoreIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
+class ConsulLockStoreIntegrationTests extends RecordStoreContract
+		implements WaitingRoomContract, BatchedWritesContract {
 
 	private final String prefix = "t-" + UUID.randomUUID();
 

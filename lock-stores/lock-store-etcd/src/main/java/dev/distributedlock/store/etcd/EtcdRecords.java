@@ -17,6 +17,8 @@ package dev.distributedlock.store.etcd;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +38,7 @@ import io.etcd.jetcd.KV;
 import io.etcd.jetcd.KeyValue;
 import io.etcd.jetcd.Watch;
 import io.etcd.jetcd.kv.GetResponse;
+import io.etcd.jetcd.kv.TxnResponse;
 import io.etcd.jetcd.op.Cmp;
 import io.etcd.jetcd.op.CmpTarget;
 import io.etcd.jetcd.op.Op;
@@ -49,6 +52,9 @@ import io.etcd.jetcd.options.WatchOption;
  * One key for each lock. Its modification revision is the version.
  */
 final class EtcdRecords implements RecordStore, WaitingRoom {
+
+	/** By default, a transaction and one nested in it have at most 128 operations. */
+	private static final int BATCH_SIZE = 64;
 
 	private final Client client;
 
@@ -78,20 +84,44 @@ final class EtcdRecords implements RecordStore, WaitingRoom {
 			.Then(write(swap))
 			.Then(inRoom)
 			.Else(get(swap.key()))
-			.commit())
-			.thenApply((reply) -> reply.isSucceeded() ? swap.written(reply.getHeader().getRevision())
-					: Outcome.rejected(stored(reply.getGetResponses().get(0))));
+			.commit()).thenApply((reply) -> outcome(swap, reply, reply.getHeader().getRevision()));
 	}
 
 	@Override
-	public CompletionStage<List<Stored>> swapAll(List<Swap> swaps) {
+	public int batchSize(Swap.Type type) {
+		return BATCH_SIZE;
+	}
+
+	/** {@inheritDoc} Each write is a nested transaction with its own condition. */
+	@Override
+	public CompletionStage<Map<LockKey, Outcome>> swapAll(List<Swap> swaps) {
 		return call((values) -> values.txn()
-			.If(swaps.stream().map(this::unchanged).toArray(Cmp[]::new))
-			.Then(swaps.stream().map(this::write).toArray(Op[]::new))
-			.commit())
-			.thenApply((reply) -> reply.isSucceeded()
-					? swaps.stream().map((swap) -> new Stored(reply.getHeader().getRevision(), swap.next())).toList()
-					: List.of());
+			.Then(swaps.stream().map(this::nested).toArray(Op[]::new))
+			// Never runs, but etcd checks quota and permissions only at the top level.
+			.Else(swaps.stream().map(this::placeholder).toArray(Op[]::new))
+			.commit()).thenApply((reply) -> {
+				Map<LockKey, Outcome> outcomes = new HashMap<>();
+				Iterator<TxnResponse> results = reply.getTxnResponses().iterator();
+				swaps.forEach((swap) -> outcomes.put(swap.key(),
+						outcome(swap, results.next(), reply.getHeader().getRevision())));
+				return outcomes;
+			});
+	}
+
+	private Op nested(Swap swap) {
+		Op[] writes = (swap.next() != null) ? new Op[] { write(swap) }
+				: new Op[] { write(swap), new EtcdRoomKeys(this.root, swap.key()).removeAll() };
+		return Op.txn(new Cmp[] { unchanged(swap) }, writes, new Op[] { get(swap.key()) });
+	}
+
+	private Op placeholder(Swap swap) {
+		return (swap.next() != null) ? Op.put(name(swap.key().value()), ByteSequence.EMPTY, PutOption.DEFAULT)
+				: write(swap);
+	}
+
+	private static Outcome outcome(Swap swap, TxnResponse result, long revision) {
+		return result.isSucceeded() ? swap.written(revision)
+				: Outcome.rejected(stored(result.getGetResponses().get(0)));
 	}
 
 	private Cmp unchanged(Swap swap) {

@@ -18,6 +18,7 @@ package dev.distributedlock.store.etcd;
 import java.util.UUID;
 
 import dev.distributedlock.store.record.RecordStore;
+import dev.distributedlock.store.tck.BatchedWritesContract;
 import dev.distributedlock.store.tck.RecordStoreContract;
 import dev.distributedlock.store.tck.WaitingRoomContract;
 import dev.distributedlock.testsupport.EtcdServer;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.Tag;
  * servers.
  */
 @Tag("proof")
-class EtcdClusterIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
+class EtcdClusterIntegrationTests extends RecordStoreContract implements WaitingRoomContract, BatchedWritesContract {
 
 	private static EtcdServer.Cluster cluster;
 

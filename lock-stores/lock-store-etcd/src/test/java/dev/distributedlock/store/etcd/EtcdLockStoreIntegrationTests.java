@@ -16,22 +16,38 @@
 package dev.distributedlock.store.etcd;
 
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.record.RecordStore;
+import dev.distributedlock.store.record.RecordStore.Outcome;
+import dev.distributedlock.store.record.RecordStore.Stored;
+import dev.distributedlock.store.record.RecordStore.Swap;
+import dev.distributedlock.store.tck.BatchedWritesContract;
 import dev.distributedlock.store.tck.LossyConnection;
 import dev.distributedlock.store.tck.RecordStoreContract;
 import dev.distributedlock.store.tck.WaitingRoomContract;
 import dev.distributedlock.testsupport.EtcdServer;
 import dev.distributedlock.testsupport.TcpProxy;
+import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Runs the store contract tests on a single server.
  */
-class EtcdLockStoreIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
+class EtcdLockStoreIntegrationTests extends RecordStoreContract implements WaitingRoomContract, BatchedWritesContract {
 
 	private static Client one;
 
@@ -74,6 +90,45 @@ class EtcdLockStoreIntegrationTests extends RecordStoreContract implements Waiti
 	@Override
 	protected RecordStore openUnreachable() {
 		return new EtcdRecords(orphan, this.prefix);
+	}
+
+	@Test
+	void batchRespectsTheQuota() {
+		try (EtcdServer.Cluster full = new EtcdServer.Cluster(1, "--quota-backend-bytes", "1000");
+				Client client = Client.builder().endpoints(full.urls().get(0)).build()) {
+			RecordStore records = new EtcdRecords(client, this.prefix);
+			assertThatExceptionOfType(LockStoreException.class)
+				.isThrownBy(() -> await(records.swapAll(List.of(new Swap(newKey(), Stored.NONE, "value")))))
+				.withMessageContaining("its database is full");
+		}
+	}
+
+	@Test
+	void batchStaysInTheNamespaceOfTheClient() {
+		try (Client client = Client.builder()
+			.endpoints(EtcdServer.SHARED.url())
+			.namespace(ByteSequence.from(this.prefix, StandardCharsets.UTF_8))
+			.build()) {
+			RecordStore records = new EtcdRecords(client, "");
+			Swap swap = new Swap(newKey(), Stored.NONE, "value");
+			Stored written = await(records.swapAll(List.of(swap))).get(swap.key()).stored();
+			assertThat(await(records().read(swap.key()))).isEqualTo(written);
+			assertThat(await(records.swapAll(List.of(swap)))).containsEntry(swap.key(), Outcome.rejected(written));
+		}
+	}
+
+	@Test
+	void serverWithALowerLimitOfOperationsGrantsAllLocks() {
+		try (EtcdServer.Cluster strict = new EtcdServer.Cluster(1, "--max-txn-ops", "4");
+				Client client = Client.builder().endpoints(strict.urls().get(0)).build();
+				LockStore store = new EtcdLockStore(client,
+						EtcdLockStoreOptions.defaults().withCommandTimeout(awaitTimeout()))) {
+			assertThat(
+					Stream.generate(() -> store.acquire(new AcquireCommand(newKey(), "owner", "instance", LONG, false)))
+						.limit(200)
+						.toList())
+				.allMatch((result) -> await(result) instanceof Acquired);
+		}
 	}
 
 }

@@ -16,7 +16,6 @@
 package dev.distributedlock.store.mongodb;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +30,11 @@ import java.util.function.Function;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoCommandException;
 import com.mongodb.MongoOperationTimeoutException;
-import com.mongodb.MongoServerException;
 import com.mongodb.ReadConcern;
 import com.mongodb.ReadPreference;
 import com.mongodb.WriteConcern;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
-import com.mongodb.client.model.BulkWriteOptions;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.FindOneAndUpdateOptions;
 import com.mongodb.client.model.IndexOptions;
@@ -45,8 +42,6 @@ import com.mongodb.client.model.Indexes;
 import com.mongodb.client.model.Projections;
 import com.mongodb.client.model.ReturnDocument;
 import com.mongodb.client.model.Sorts;
-import com.mongodb.client.model.UpdateOneModel;
-import com.mongodb.client.model.Updates;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.Ticker;
 import dev.distributedlock.store.BlockingCalls;
@@ -55,11 +50,8 @@ import dev.distributedlock.store.record.RecordPoll;
 import dev.distributedlock.store.record.RecordStore;
 import dev.distributedlock.store.record.WaitingRoom;
 import org.bson.BsonDocument;
-import org.bson.BsonInt64;
 import org.bson.BsonObjectId;
-import org.bson.BsonString;
 import org.bson.Document;
-import org.bson.RawBsonDocument;
 import org.bson.conversions.Bson;
 import org.bson.types.ObjectId;
 import org.jspecify.annotations.Nullable;
@@ -80,29 +72,10 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 
 	private static final int OTHER_INDEX_OPTIONS = 85;
 
-	private static final int NOT_A_REPLICA_SET = 123;
+	private static final int BATCH_SIZE = 64;
 
-	private static final String ID = "_id";
-
-	private static final String VERSION = "version";
-
-	private static final String VALUE = "value";
-
-	/** Identifies the last write, so that its writer recognizes it in the response. */
-	private static final String WRITE = "write";
-
-	private static final String FREE_SINCE = "freeSince";
-
-	private static final BsonDocument HAS_NO_VALUE = RawBsonDocument.parse("{$eq: [{$type: '$value'}, 'missing']}");
-
-	/**
-	 * The clock keeps versions increasing if a document was removed or restored from a
-	 * backup.
-	 */
-	private static final BsonDocument NEXT_VERSION = RawBsonDocument
-		.parse("{$max: [{$toLong: '$$NOW'}, {$add: ['$version', {$numberLong: '1'}]}]}");
-
-	private static final Bson WITHOUT_ROOM = Projections.exclude(MongoRoom.ROOM, MongoRoom.NOTIFIED);
+	/** Small batches save little, because a read follows each batch of creations. */
+	private static final int BATCH_WINDOW = 4;
 
 	private final MongoCollection<Document> locks;
 
@@ -145,29 +118,13 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 	public CompletionStage<Outcome> swap(Swap swap, Change change) {
 		boolean exists = swap.seen().exists();
 		ObjectId write = new ObjectId();
-		BsonInt64 seen = new BsonInt64(swap.seen().version());
-		BsonDocument unchanged = exists ? MongoRoom.operator("$eq", new BsonString('$' + VERSION), seen) : HAS_NO_VALUE;
-		BsonDocument next = new BsonDocument(ID, new BsonString('$' + ID)).append(WRITE, new BsonObjectId(write));
-		if (swap.next() != null) {
-			next.append(VERSION, NEXT_VERSION).append(VALUE, new BsonDocument("$literal", new BsonString(swap.next())));
-			if (exists || !change.equals(Change.NONE)) {
-				MongoRoom.append(next, change);
-			}
-		}
-		else {
-			// No token is derived from this version, and a constant costs the server
-			// less.
-			next.append(VERSION, exists ? new BsonInt64(seen.getValue() + 1) : NEXT_VERSION)
-				.append(FREE_SINCE, new BsonString("$$NOW"));
-		}
-		List<Bson> update = List.of(new BsonDocument("$replaceWith",
-				MongoRoom.operator("$cond", MongoRoom.condition(unchanged, change), next, new BsonString("$$ROOT"))));
+		List<Bson> update = MongoDocuments.update(swap, change, write);
 		return call(exists ? this.changes : this.others, (locks) -> {
 			Document now = locks.findOneAndUpdate(Filters.eq(swap.key().value()), update,
 					new FindOneAndUpdateOptions().upsert(!exists)
 						.returnDocument(ReturnDocument.AFTER)
-						.projection(WITHOUT_ROOM));
-			return new Outcome(now != null && write.equals(now.get(WRITE)), stored(now));
+						.projection(MongoDocuments.WITHOUT_ROOM));
+			return new Outcome(now != null && write.equals(now.get(MongoDocuments.WRITE)), MongoDocuments.stored(now));
 		});
 	}
 
@@ -179,38 +136,34 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 	@Override
 	public CompletionStage<View> visit(Visit visit) {
 		Bson filter = Filters.eq(visit.key().value());
-		Bson fields = (visit.limit() > 0) ? Projections.slice(MongoRoom.ROOM, visit.limit()) : WITHOUT_ROOM;
+		Bson fields = (visit.limit() > 0) ? Projections.slice(MongoRoom.ROOM, visit.limit())
+				: MongoDocuments.WITHOUT_ROOM;
 		// Always changes the document, which a replaced primary cannot confirm.
-		List<Bson> update = List.of(new BsonDocument("$set",
-				new BsonDocument(MongoRoom.ROOM, MongoRoom.updated(visit)).append(WRITE, new BsonObjectId())));
+		List<Bson> update = List.of(new BsonDocument("$set", new BsonDocument(MongoRoom.ROOM, MongoRoom.updated(visit))
+			.append(MongoDocuments.WRITE, new BsonObjectId())));
 		return call(this.others, (locks) -> {
 			Document lock = (visit.written().isEmpty() && visit.removed().isEmpty()) ? null
 					: locks.findOneAndUpdate(filter, update,
 							new FindOneAndUpdateOptions().returnDocument(ReturnDocument.AFTER).projection(fields));
 			lock = (lock != null) ? lock : readLatest(locks, filter, fields);
-			return new View(stored(lock), MongoRoom.tickets(lock), "");
+			return new View(MongoDocuments.stored(lock), MongoRoom.tickets(lock), "");
 		});
-	}
-
-	private static Stored stored(@Nullable Document lock) {
-		return (lock != null && lock.containsKey(VALUE)) ? new Stored(lock.getLong(VERSION), lock.getString(VALUE))
-				: Stored.NONE;
 	}
 
 	@Override
-	public CompletionStage<List<Stored>> swapAll(List<Swap> swaps) {
-		List<UpdateOneModel<Document>> updates = new ArrayList<>();
-		List<Stored> written = new ArrayList<>();
-		for (Swap swap : swaps) {
-			long version = swap.seen().version();
-			updates.add(new UpdateOneModel<>(Filters.and(Filters.eq(swap.key().value()), Filters.eq(VERSION, version)),
-					Updates.combine(Updates.set(VERSION, version + 1), Updates.set(VALUE, swap.next()))));
-			written.add(new Stored(version + 1, swap.next()));
-		}
-		return call(this.changes, (locks) -> {
-			int matched = locks.bulkWrite(updates, new BulkWriteOptions().ordered(false)).getMatchedCount();
-			return (matched == swaps.size()) ? written : List.of();
-		});
+	public int batchSize(Swap.Type type) {
+		return BATCH_SIZE;
+	}
+
+	@Override
+	public int batchWindow() {
+		return BATCH_WINDOW;
+	}
+
+	@Override
+	public CompletionStage<Map<LockKey, Outcome>> swapAll(List<Swap> swaps) {
+		return call(swaps.get(0).seen().exists() ? this.changes : this.others,
+				(locks) -> new MongoBatch(locks, swaps).execute());
 	}
 
 	/**
@@ -219,22 +172,12 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 	 */
 	@Override
 	public CompletionStage<Stored> read(LockKey key) {
-		return call(this.others, (locks) -> stored(readLatest(locks, Filters.eq(key.value()), WITHOUT_ROOM)));
+		return call(this.others, (locks) -> MongoDocuments
+			.stored(readLatest(locks, Filters.eq(key.value()), MongoDocuments.WITHOUT_ROOM)));
 	}
 
 	private static @Nullable Document readLatest(MongoCollection<Document> locks, Bson filter, Bson fields) {
-		try {
-			return locks.withReadConcern(ReadConcern.LINEARIZABLE).find(filter).projection(fields).first();
-		}
-		catch (MongoServerException ex) {
-			if (ex.getCode() != NOT_A_REPLICA_SET) {
-				throw ex;
-			}
-			// No other server can replace a standalone one. The server type is not
-			// cached, because the server may join a replica set while the application
-			// runs.
-			return locks.find(filter).projection(fields).first();
-		}
+		return MongoDocuments.linearizable(locks, (latest) -> latest.find(filter).projection(fields).first());
 	}
 
 	@Override
@@ -255,33 +198,35 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 	}
 
 	private CompletionStage<Map<String, Stored>> readNotified(Set<String> keys) {
-		return find(Filters.and(Filters.in(ID, keys), Filters.in(MongoRoom.NOTIFIED, this.addresses)), keys.size());
+		return find(Filters.and(Filters.in(MongoDocuments.ID, keys), Filters.in(MongoRoom.NOTIFIED, this.addresses)),
+				keys.size());
 	}
 
 	private CompletionStage<Map<String, Stored>> readAll(Set<String> keys) {
-		return find(Filters.in(ID, keys), keys.size());
+		return find(Filters.in(MongoDocuments.ID, keys), keys.size());
 	}
 
 	@Override
 	public CompletionStage<Map<String, Stored>> list(String start, int limit) {
-		Bson range = Filters.and(Filters.gte(ID, start),
-				Filters.lt(ID, start + Character.toString(Character.MAX_CODE_POINT)));
-		return find(Filters.and(range, Filters.eq(FREE_SINCE, null)), limit);
+		Bson range = Filters.and(Filters.gte(MongoDocuments.ID, start),
+				Filters.lt(MongoDocuments.ID, start + Character.toString(Character.MAX_CODE_POINT)));
+		return find(Filters.and(range, Filters.eq(MongoDocuments.FREE_SINCE, null)), limit);
 	}
 
 	@Override
 	public CompletionStage<Map<String, Stored>> listAfter(String after, int limit) {
-		return find(Filters.and(Filters.gt(ID, after), Filters.eq(FREE_SINCE, null)), limit);
+		return find(Filters.and(Filters.gt(MongoDocuments.ID, after), Filters.eq(MongoDocuments.FREE_SINCE, null)),
+				limit);
 	}
 
 	private CompletionStage<Map<String, Stored>> find(Bson filter, int limit) {
 		return call(this.others, (locks) -> {
 			Map<String, Stored> found = new HashMap<>();
 			locks.find(filter)
-				.projection(WITHOUT_ROOM)
-				.sort(Sorts.ascending(ID))
+				.projection(MongoDocuments.WITHOUT_ROOM)
+				.sort(Sorts.ascending(MongoDocuments.ID))
 				.limit(limit)
-				.forEach((lock) -> found.put(lock.getString(ID), stored(lock)));
+				.forEach((lock) -> found.put(lock.getString(MongoDocuments.ID), MongoDocuments.stored(lock)));
 			return found;
 		});
 	}
@@ -317,7 +262,8 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 	void createIndex() {
 		try {
 			this.locks.withTimeout(this.timeout.toMillis(), TimeUnit.MILLISECONDS)
-				.createIndex(Indexes.ascending(FREE_SINCE), new IndexOptions().expireAfter(1L, TimeUnit.DAYS));
+				.createIndex(Indexes.ascending(MongoDocuments.FREE_SINCE),
+						new IndexOptions().expireAfter(1L, TimeUnit.DAYS));
 		}
 		catch (RuntimeException ex) {
 			// An operator may have chosen a different TTL.

@@ -40,6 +40,7 @@ import dev.distributedlock.store.record.RecordStore;
 import dev.distributedlock.store.record.RecordStore.Outcome;
 import dev.distributedlock.store.record.RecordStore.Stored;
 import dev.distributedlock.store.record.RecordStore.Swap;
+import dev.distributedlock.store.tck.BatchedWritesContract;
 import dev.distributedlock.store.tck.LossyConnection;
 import dev.distributedlock.store.tck.RecordStoreContract;
 import dev.distributedlock.store.tck.WaitingRoomContract;
@@ -59,7 +60,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Runs the store contract tests on a replica set of one server.
  */
-class MongoLockStoreIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
+class MongoLockStoreIntegrationTests extends RecordStoreContract implements WaitingRoomContract, BatchedWritesContract {
 
 	private static final String COLLECTION = MongoLockStore.DEFAULT_COLLECTION;
 
@@ -176,7 +177,7 @@ class MongoLockStoreIntegrationTests extends RecordStoreContract implements Wait
 				.limit(100)
 				.toList();
 			assertThat(inFlight.tryAcquire(32, 1, TimeUnit.MINUTES)).isTrue();
-			Stored renewed = await(records.swapAll(List.of(new Swap(held, first, "renewed")))).get(0);
+			Stored renewed = await(records.swapAll(List.of(new Swap(held, first, "renewed")))).get(held).stored();
 			Stored extended = await(records.swap(new Swap(held, renewed, "extended"))).stored();
 			assertThat(await(records.swap(new Swap(held, extended, null))).written()).isTrue();
 			assertThat(inFlight.availablePermits()).as("further acquisitions in flight").isZero();
@@ -186,6 +187,25 @@ class MongoLockStoreIntegrationTests extends RecordStoreContract implements Wait
 		finally {
 			responses.complete(null);
 		}
+	}
+
+	@Test
+	void malformedDocumentsFailNoOtherWriteOfTheirBatch() {
+		List<Swap> swaps = Stream.generate(() -> new Swap(newKey(), Stored.NONE, "value")).limit(3).toList();
+		this.documents.insertOne(new Document("_id", swaps.get(0).key().value()).append("version", "text"));
+		this.documents.insertOne(new Document("_id", swaps.get(1).key().value()).append("value", 1));
+		assertThat(await(records().swapAll(swaps))).containsOnlyKeys(swaps.get(2).key());
+	}
+
+	@Test
+	void batchDoesNotRestoreDocumentsThatAnOperatorHasDeleted() {
+		LockKey key = newKey();
+		Stored seen = await(records().swap(new Swap(key, Stored.NONE, "value"))).stored();
+		this.documents.deleteOne(Filters.eq(key.value()));
+		for (Swap swap : List.of(new Swap(key, seen, "renewed"), new Swap(key, seen, null))) {
+			assertThat(await(records().swapAll(List.of(swap)))).containsEntry(key, Outcome.rejected(Stored.NONE));
+		}
+		assertThat(await(records().list("", 10))).isEmpty();
 	}
 
 	@Test

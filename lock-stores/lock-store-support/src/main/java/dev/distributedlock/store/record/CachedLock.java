@@ -32,7 +32,6 @@ import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener.Grant;
 import dev.distributedlock.store.StoreListeners;
 import dev.distributedlock.store.record.RecordCommand.Decided;
-import dev.distributedlock.store.record.RecordWriter.Round;
 import dev.distributedlock.store.state.LockRecord;
 import dev.distributedlock.store.state.RecordDecision;
 import dev.distributedlock.store.state.RecordHolder;
@@ -80,13 +79,13 @@ final class CachedLock {
 	/** The last token that had been issued when a caller was last denied. */
 	private long deniedToken;
 
-	CachedLock(LockKey key, String address, RecordCalls calls, RecordTokens tokens, WriteBackoff backoff,
-			StoreListeners listeners) {
+	CachedLock(LockKey key, String address, RecordCalls calls, WriteQueues queues, RecordTokens tokens,
+			WriteBackoff backoff, StoreListeners listeners) {
 		this.key = key;
 		this.address = address;
 		this.calls = calls;
 		this.listeners = listeners;
-		this.writer = new RecordWriter(key, address, calls, tokens, backoff, this::reportGrants);
+		this.writer = new RecordWriter(key, address, calls, queues, tokens, backoff, this::reportGrants);
 	}
 
 	boolean isIdle() {
@@ -99,10 +98,7 @@ final class CachedLock {
 	}
 
 	<T> CompletionStage<Decided<T>> send(RecordCommand<T> command) {
-		Round round = this.writer.add(command);
-		if (round != null) {
-			round.begin();
-		}
+		this.writer.send(command);
 		return command.response();
 	}
 

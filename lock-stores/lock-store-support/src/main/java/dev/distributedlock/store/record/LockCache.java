@@ -15,7 +15,6 @@
  */
 package dev.distributedlock.store.record;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -35,10 +34,7 @@ import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.internal.concurrent.TimerThread;
 import dev.distributedlock.store.StoreListeners;
-import dev.distributedlock.store.record.RecordStore.Outcome;
 import dev.distributedlock.store.record.RecordStore.Stored;
-import dev.distributedlock.store.record.RecordStore.Swap;
-import dev.distributedlock.store.record.RecordWriter.Round;
 import dev.distributedlock.store.state.LockRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -54,9 +50,6 @@ final class LockCache {
 
 	/** Limits the unused locks that are remembered for the {@link Sweeper}. */
 	private static final int MAX_OBSERVED = 10_000;
-
-	/** Consul's limit of operations per transaction, the lowest of all servers. */
-	private static final int WRITTEN_TOGETHER = 64;
 
 	private static final int STREAKS_OF_FREE_LOCKS = 1_000;
 
@@ -74,6 +67,8 @@ final class LockCache {
 
 	private final RecordCalls calls;
 
+	private final WriteQueues queues;
+
 	private final RecordTokens tokens;
 
 	private final StoreListeners listeners;
@@ -85,6 +80,7 @@ final class LockCache {
 	LockCache(String address, RecordCalls calls, RecordTokens tokens, StoreListeners listeners) {
 		this.address = address;
 		this.calls = calls;
+		this.queues = new WriteQueues(calls);
 		this.tokens = tokens;
 		this.listeners = listeners;
 		this.sweeper = new Sweeper(calls, this::get);
@@ -111,8 +107,9 @@ final class LockCache {
 	}
 
 	private CachedLock get(LockKey key) {
-		CachedLock lock = this.locks.computeIfAbsent(key, (unknown) -> new CachedLock(key, this.address, this.calls,
-				this.tokens, Objects.requireNonNullElseGet(this.freed.remove(key), WriteBackoff::new), this.listeners));
+		CachedLock lock = this.locks.computeIfAbsent(key,
+				(unknown) -> new CachedLock(key, this.address, this.calls, this.queues, this.tokens,
+						Objects.requireNonNullElseGet(this.freed.remove(key), WriteBackoff::new), this.listeners));
 		lock.recent = true;
 		return lock;
 	}
@@ -130,48 +127,15 @@ final class LockCache {
 		}
 	}
 
-	/** Sends commands for different locks, with few requests. */
+	/** Sends commands for different locks in one task, so that they share batches. */
 	void sendTogether(List<Map.Entry<LockKey, RecordCommand<?>>> commands) {
 		this.calls.execute(() -> {
 			if (this.closed.get()) {
 				commands.forEach((command) -> command.getValue().fail(closed()));
 				return;
 			}
-			List<Round> rounds = new ArrayList<>();
-			List<Swap> swaps = new ArrayList<>();
-			for (Map.Entry<LockKey, RecordCommand<?>> command : commands) {
-				Round round = get(command.getKey()).writer.add(command.getValue());
-				// One contended lock would make the whole request fail.
-				Swap swap = (round != null && round.isUncontested()) ? round.decide() : null;
-				if (round != null && swap != null && swap.next() != null && round.isPlainWrite()) {
-					rounds.add(round);
-					swaps.add(swap);
-				}
-				else if (round != null) {
-					round.begin();
-				}
-			}
-			for (int from = 0; from < rounds.size(); from += WRITTEN_TOGETHER) {
-				int to = Math.min(rounds.size(), from + WRITTEN_TOGETHER);
-				writeTogether(rounds.subList(from, to), swaps.subList(from, to));
-			}
+			commands.forEach((command) -> get(command.getKey()).send(command.getValue()));
 		});
-	}
-
-	private void writeTogether(List<Round> rounds, List<Swap> swaps) {
-		CompletionStage<List<Stored>> response = this.calls.send((store) -> store.swapAll(swaps));
-		for (int i = 0; i < rounds.size(); i++) {
-			Round round = rounds.get(i);
-			int place = i;
-			round.await(response, (written) -> {
-				if (written.isEmpty()) {
-					round.send();
-				}
-				else {
-					round.onResponse(new Outcome(true, written.get(place)));
-				}
-			});
-		}
 	}
 
 	CompletionStage<LockRecord> read(LockKey key) {
@@ -240,6 +204,7 @@ final class LockCache {
 		if (this.closed.compareAndSet(false, true)) {
 			this.timers.forEach(Runnable::run);
 			this.calls.execute(() -> {
+				this.queues.flush();
 				this.sweeper.close();
 				this.locks.values().forEach(CachedLock::endWatch);
 				this.calls.store().close();

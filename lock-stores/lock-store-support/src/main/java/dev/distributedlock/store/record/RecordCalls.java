@@ -29,6 +29,7 @@ import java.util.function.Function;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.concurrent.Futures;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.LockStore.Subscription;
@@ -101,11 +102,8 @@ final class RecordCalls implements Executor {
 
 	<T> CompletionStage<T> send(Function<RecordStore, CompletionStage<T>> request) {
 		CompletableFuture<T> response = new CompletableFuture<>();
-		Runnable endOfLimit = this.timeline
-			.after(this.timeout.toNanos(),
-					() -> response.completeExceptionally(LockStoreException.retryable(
-							"The store did not answer within " + this.timeout.toMillis() + "ms",
-							new TimeoutException())));
+		Runnable endOfLimit = this.timeline.after(this.timeout.toNanos(),
+				() -> response.completeExceptionally(timedOut()));
 		CommandDeadline deadline = new CommandDeadline() {
 
 			@Override
@@ -121,6 +119,16 @@ final class RecordCalls implements Executor {
 				return (failure != null) ? response.completeExceptionally(failure) : response.complete(value);
 			}, this);
 		return response;
+	}
+
+	LockStoreException timedOut() {
+		return LockStoreException.retryable("The store did not answer within " + this.timeout.toMillis() + "ms",
+				new TimeoutException());
+	}
+
+	/** Returns whether the same request would fail again. */
+	static boolean isRefusal(Throwable failure) {
+		return Futures.unwrap(failure) instanceof LockStoreException known && !known.isRetryable();
 	}
 
 	CompletionStage<Outcome> swap(Swap swap, Change change) {

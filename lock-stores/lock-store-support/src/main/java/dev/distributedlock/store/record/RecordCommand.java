@@ -71,7 +71,10 @@ final class RecordCommand<T> {
 		/** Requests a lock, and yields to the writes of other instances. */
 		ATTEMPT,
 
-		/** Renews or releases a lock that others may be waiting for. */
+		/** Extends a lease. */
+		RENEWAL,
+
+		/** Releases a lock that others may be waiting for. */
 		URGENT,
 
 		/**

@@ -154,7 +154,7 @@ public class RecordLockStore implements LockStore {
 		List<Map.Entry<LockKey, RecordCommand<?>>> commands = new ArrayList<>(renewals.size());
 		List<CompletionStage<Boolean>> responses = new ArrayList<>(renewals.size());
 		for (RenewCommand renewal : renewals) {
-			RecordCommand<Boolean> command = new RecordCommand<>(Kind.URGENT, renewal.owner(),
+			RecordCommand<Boolean> command = new RecordCommand<>(Kind.RENEWAL, renewal.owner(),
 					(lock, time) -> lock.renew(renewal.owner(), renewal.token(), renewal.lease(), time));
 			commands.add(Map.entry(renewal.key(), command));
 			responses.add(command.response().thenApply(Decided::result));

@@ -116,6 +116,16 @@ final class RecordSnapshot {
 		return this.stamps.values().stream().mapToLong((stamp) -> this.readAt - stamp.seenAt()).min().orElse(0);
 	}
 
+	/** Returns whether it has at most one holder, and nobody waits. */
+	boolean isUncontended() {
+		return this.holders.size() <= 1 && this.waiters.isEmpty() && !this.openRoom;
+	}
+
+	/** Returns the end of the first holder's lease, or a time in the past. */
+	long leaseEnd() {
+		return this.holders.isEmpty() ? UNKNOWN : this.holders.get(0).until();
+	}
+
 	boolean hasHolderUpTo(long token) {
 		return this.holders.stream().anyMatch((holder) -> holder.first() <= token);
 	}

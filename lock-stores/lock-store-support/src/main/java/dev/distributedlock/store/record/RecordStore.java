@@ -44,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface RecordStore extends AutoCloseable {
 
+	/** The maximum length of a value in a {@linkplain #swapAll batch}, in bytes. */
+	int MAX_BATCHED_VALUE = 2_048;
+
 	/**
 	 * Creates, replaces or removes a value, provided that it is still the one that was
 	 * seen. A confirmed write must survive whatever the store promises to survive.
@@ -111,13 +114,42 @@ public interface RecordStore extends AutoCloseable {
 	CompletionStage<Map<String, Object>> probe();
 
 	/**
-	 * Replaces up to 64 existing values with one request, so that renewals cost less.
-	 * Other calls should not delay it. Optional. Need not be atomic.
-	 * @param swaps what to write
-	 * @return what was written, in the same order; empty unless all of it was written
+	 * Returns how many writes of one type {@link #swapAll} accepts. Optional. The
+	 * server's limits must allow that many with keys of {@link LockKey#MAX_BYTES} and
+	 * values of {@link #MAX_BATCHED_VALUE}.
+	 * @param type the type of the writes
+	 * @return the number, constant; by default 1, which means that there are no batches
 	 */
-	default CompletionStage<List<Stored>> swapAll(List<Swap> swaps) {
-		return CompletableFuture.completedStage(List.of());
+	default int batchSize(Swap.Type type) {
+		return 1;
+	}
+
+	/**
+	 * Returns how many requests of one type are in flight before further writes wait to
+	 * form a batch. A lower number gives larger batches, and a higher one shorter waits.
+	 * @return the number, constant; by default 8
+	 */
+	default int batchWindow() {
+		return 8;
+	}
+
+	/**
+	 * Makes several writes with few requests, each under the condition of {@link #swap}.
+	 * Called only if the {@link #batchSize} exceeds 1. Need not be atomic. Replacements
+	 * are renewals, so other calls should not delay them.
+	 * <p>
+	 * The caller repeats a write that has no outcome, for example because another one has
+	 * rolled back their transaction. After a failure that is not retryable, it repeats
+	 * each write with {@link #swap}.
+	 * <p>
+	 * A removal that was made must be reported as written, or else the stage must fail
+	 * with a retryable exception. The other writes of a batch are idempotent, and may be
+	 * reported as rejected if their value has been changed again.
+	 * @param swaps at least one write, all of the same type and for different keys
+	 * @return the outcomes by key
+	 */
+	default CompletionStage<Map<LockKey, Outcome>> swapAll(List<Swap> swaps) {
+		return CompletableFuture.completedStage(Map.of());
 	}
 
 	/**
@@ -201,6 +233,17 @@ public interface RecordStore extends AutoCloseable {
 		}
 
 		/**
+		 * Returns what this write does.
+		 * @return its type
+		 */
+		public Type type() {
+			if (this.next == null) {
+				return Type.REMOVE;
+			}
+			return this.seen.exists() ? Type.REPLACE : Type.CREATE;
+		}
+
+		/**
 		 * Returns the outcome if the store has made this write.
 		 * @param version the version of the write; any for a removal
 		 * @return the outcome
@@ -217,6 +260,20 @@ public interface RecordStore extends AutoCloseable {
 		 */
 		public List<String> holders() {
 			return (this.next != null) ? RecordSnapshot.holdingInstances(this.next) : List.of();
+		}
+
+		/** What a write does. */
+		public enum Type {
+
+			/** Writes a value if there is none. */
+			CREATE,
+
+			/** Replaces the value that was seen. */
+			REPLACE,
+
+			/** Removes the value that was seen. */
+			REMOVE
+
 		}
 
 	}

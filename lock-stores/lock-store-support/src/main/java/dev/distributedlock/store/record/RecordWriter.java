@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import dev.distributedlock.LockKey;
@@ -33,6 +34,7 @@ import dev.distributedlock.store.record.RecordStore.Swap;
 import dev.distributedlock.store.record.Tickets.Division;
 import dev.distributedlock.store.record.WaitingRoom.Change;
 import dev.distributedlock.store.record.WaitingRoom.Visit;
+import dev.distributedlock.store.record.WriteQueue.QueuedWrite;
 import dev.distributedlock.store.state.LockRecord;
 import dev.distributedlock.store.state.RecordTime;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +58,8 @@ final class RecordWriter {
 
 	private final RecordCalls calls;
 
+	private final WriteQueues queues;
+
 	private final RecordTokens tokens;
 
 	private final Consumer<LockRecord> listener;
@@ -73,7 +77,13 @@ final class RecordWriter {
 
 	private RecordSnapshot seen = RecordSnapshot.NONE;
 
-	private boolean busy;
+	/**
+	 * The end of the lease according to the last confirmed write. A later write whose
+	 * response was lost has not extended it for the holder.
+	 */
+	private long leaseEnd = RecordSnapshot.NONE.leaseEnd();
+
+	private @Nullable Round round;
 
 	/**
 	 * Whether a round with groups of readers has failed, and no response has arrived
@@ -86,10 +96,11 @@ final class RecordWriter {
 	 * Creates a writer.
 	 * @param listener receives the record after each round, and when it was observed
 	 */
-	RecordWriter(LockKey key, String address, RecordCalls calls, RecordTokens tokens, WriteBackoff backoff,
-			Consumer<LockRecord> listener) {
+	RecordWriter(LockKey key, String address, RecordCalls calls, WriteQueues queues, RecordTokens tokens,
+			WriteBackoff backoff, Consumer<LockRecord> listener) {
 		this.key = key;
 		this.calls = calls;
+		this.queues = queues;
 		this.tokens = tokens;
 		this.backoff = backoff;
 		this.listener = listener;
@@ -99,7 +110,7 @@ final class RecordWriter {
 
 	/** Returns whether discarding the writer would lose nothing. */
 	boolean isIdle() {
-		return !this.busy && this.readers.isIdle(this.calls.now().micros());
+		return this.round == null && this.readers.isIdle(this.calls.now().micros());
 	}
 
 	boolean knowsRecord() {
@@ -123,7 +134,7 @@ final class RecordWriter {
 	/** Returns the write that clears the record if it is abandoned, or {@code null}. */
 	@Nullable Swap removal() {
 		Now now = this.calls.now();
-		if (this.busy || !this.seen.isAbandoned(now, this.calls.skewDetector())) {
+		if (this.round != null || !this.seen.isAbandoned(now, this.calls.skewDetector())) {
 			return null;
 		}
 		LockRecord free = new LockRecord(List.of(), List.of(), this.seen.lock().lastToken());
@@ -145,7 +156,7 @@ final class RecordWriter {
 	}
 
 	private void visitIfNeeded() {
-		if (!this.busy && this.tickets.needsRound(this.seen)) {
+		if (this.round == null && this.tickets.needsRound(this.seen)) {
 			new Round().send();
 		}
 	}
@@ -159,21 +170,26 @@ final class RecordWriter {
 		return shown;
 	}
 
-	/**
-	 * Adds a command.
-	 * @return a round to begin, {@code null} if the command joins a later round
-	 */
-	@Nullable Round add(RecordCommand<?> command) {
+	/** Sends a command, after the request that is in flight for this lock. */
+	void send(RecordCommand<?> command) {
 		this.arrived.add(command);
-		return this.busy ? null : new Round();
+		if (this.round == null) {
+			new Round().begin();
+		}
+		else {
+			this.round.restartIfQueued();
+		}
 	}
 
 	/** The commands that share a write, until it has succeeded or failed. */
-	final class Round {
+	private final class Round {
 
 		private final List<RecordCommand<?>> commands = new ArrayList<>();
 
-		private final long deadline = nanos() + RecordWriter.this.calls.timeout().toNanos();
+		private long startedAt = nanos();
+
+		/** Withdraws the last write from its queue, and returns whether it was there. */
+		private BooleanSupplier withdrawal = () -> false;
 
 		/** What the write of the last decision does in the waiting room. */
 		private Change change = Change.NONE;
@@ -183,7 +199,7 @@ final class RecordWriter {
 		private long sentAt = nanos();
 
 		private Round() {
-			RecordWriter.this.busy = true;
+			RecordWriter.this.round = this;
 			RecordWriter.this.tickets.beginRound();
 			join();
 		}
@@ -195,16 +211,18 @@ final class RecordWriter {
 		}
 
 		/**
-		 * Returns whether the record is small, and other instances do not write to it.
+		 * Lets new commands join a write that still waits for its batch. The retries of a
+		 * renewal then cost no further writes, and a release does not wait for renewals.
 		 */
-		boolean isUncontested() {
-			LockRecord lock = RecordWriter.this.seen.lock();
-			return lock.holders().size() == 1 && lock.waiting() == 0 && !RecordWriter.this.seen.hasOpenRoom()
-					&& !RecordWriter.this.inDoubt;
+		void restartIfQueued() {
+			if (this.withdrawal.getAsBoolean()) {
+				this.startedAt = nanos();
+				RecordWriter.this.calls.execute(this::send);
+			}
 		}
 
 		/** Decides the commands. Returns what to write, {@code null} for nothing. */
-		@Nullable Swap decide() {
+		private @Nullable Swap decide() {
 			RecordSnapshot seen = RecordWriter.this.seen;
 			Now now = RecordWriter.this.calls.now();
 			LockRecord lock = RecordWriter.this.tickets
@@ -230,15 +248,10 @@ final class RecordWriter {
 					RecordWriter.this.name);
 		}
 
-		/** Returns whether the write of the last decision concerns only the record. */
-		boolean isPlainWrite() {
-			return this.change.equals(Change.NONE);
-		}
-
 		/** Sends the commands, unless other instances should have a turn first. */
 		void begin() {
 			long pause = RecordWriter.this.backoff.pauseBeforeRound(nanos());
-			if (pause > 0) {
+			if (pause > 0 && !(RecordWriter.this.seen.isUncontended() && hasOnly(Kind.RENEWAL))) {
 				RecordWriter.this.calls.timeline().after(pause, this::send);
 			}
 			else {
@@ -266,11 +279,37 @@ final class RecordWriter {
 			}
 			else if (swap != null) {
 				RecordWriter.this.tickets.sending(this.change);
-				await(RecordWriter.this.calls.swap(swap, this.change), this::onResponse);
+				await(write(swap), this::onResponse);
 			}
 			else {
 				read();
 			}
+		}
+
+		private CompletionStage<Outcome> write(Swap swap) {
+			WriteQueue queue = RecordWriter.this.queues.find(swap);
+			if (queue == null || !canBatch(swap)) {
+				return RecordWriter.this.calls.swap(swap, this.change);
+			}
+			QueuedWrite write = queue.add(swap, (swap.type() == Swap.Type.REPLACE) ? RecordWriter.this.leaseEnd : 0);
+			this.withdrawal = () -> queue.withdraw(write);
+			return write.response();
+		}
+
+		/**
+		 * A contended lock would often roll back its batch. Except for removals,
+		 * {@link RecordStore#swapAll} also requires that the commands are idempotent.
+		 */
+		private boolean canBatch(Swap swap) {
+			return RecordWriter.this.seen.isUncontended() && this.change.equals(Change.NONE) && switch (swap.type()) {
+				case CREATE -> this.commands.size() == 1;
+				case REPLACE -> hasOnly(Kind.RENEWAL);
+				case REMOVE -> true;
+			};
+		}
+
+		private boolean hasOnly(Kind kind) {
+			return this.commands.stream().allMatch((command) -> command.kind == kind);
 		}
 
 		private void read() {
@@ -300,7 +339,7 @@ final class RecordWriter {
 		 * Continues with a response from the store. If the call or the continuation
 		 * fails, the round fails.
 		 */
-		<T> void await(CompletionStage<T> response, Consumer<T> next) {
+		private <T> void await(CompletionStage<T> response, Consumer<T> next) {
 			this.sentAt = nanos();
 			CompletionStage<?> ignored = response.thenAccept(next).exceptionally((failure) -> {
 				RecordWriter.this.inDoubt = !RecordWriter.this.readers.isEmpty();
@@ -309,12 +348,13 @@ final class RecordWriter {
 			});
 		}
 
-		void onResponse(Outcome outcome) {
+		private void onResponse(Outcome outcome) {
 			RecordWriter.this.backoff.onResponse(this.sentAt, nanos());
 			RecordWriter.this.tickets.onResponse(this.change, outcome.written(), micros());
 			if (outcome.written()) {
 				// The watch may already have shown a later value, with a grant.
 				RecordSnapshot written = remember(outcome.stored());
+				RecordWriter.this.leaseEnd = written.leaseEnd();
 				RecordWriter.this.readers.retain(written.owners());
 				RecordWriter.this.tickets.observe(written, /* current= */ true);
 				confirm(outcome.stored());
@@ -347,7 +387,7 @@ final class RecordWriter {
 		}
 
 		private void requireTime() {
-			if (nanos() - this.deadline > 0) {
+			if (nanos() - this.startedAt > RecordWriter.this.calls.timeout().toNanos()) {
 				throw LockStoreException.retryable(describeTimeout());
 			}
 		}
@@ -355,7 +395,7 @@ final class RecordWriter {
 		private void retry() {
 			requireTime();
 			long pause = RecordWriter.this.backoff.pauseAfter(++this.rejections);
-			if (pause > 0 && this.commands.stream().allMatch((command) -> command.kind == Kind.ATTEMPT)) {
+			if (pause > 0 && hasOnly(Kind.ATTEMPT)) {
 				// The record known now would be stale after the pause, so the write would
 				// be rejected again.
 				RecordWriter.this.calls.timeline().after(pause, this::read);
@@ -379,7 +419,7 @@ final class RecordWriter {
 		}
 
 		private void end(Consumer<RecordCommand<?>> response) {
-			RecordWriter.this.busy = false;
+			RecordWriter.this.round = null;
 			RecordWriter.this.tickets.endRound(RecordWriter.this.seen);
 			if (!RecordWriter.this.arrived.isEmpty()) {
 				new Round().begin();

@@ -17,7 +17,9 @@ package dev.distributedlock.store.record;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
@@ -41,18 +43,36 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("merge")
 class RecordHistoryTests {
 
-	private static final LockKey KEY = LockKey.of("orders");
+	private static final Consumer<SimulatedRecords> NO_BUG = (world) -> {
+	};
+
+	private static final int MANY_KEYS = 100;
 
 	@Test
 	void leasesNeverOverlapAndTokensIncrease() {
-		List<History> histories = LongStream.range(0, 40).mapToObj((seed) -> new History(seed, false)).toList();
+		List<History> histories = LongStream.range(0, 40).mapToObj((seed) -> new History(seed, 1, NO_BUG)).toList();
 		assertThat(histories).allSatisfy((history) -> assertThat(history.violations).isEmpty());
 		assertThat(histories.stream().mapToInt((history) -> history.grants).sum()).isGreaterThan(800);
 	}
 
 	@Test
 	void serverThatDoesNotCompareVersionsIsFound() {
-		assertThat(LongStream.range(0, 50)).anyMatch((seed) -> !new History(seed, true).violations.isEmpty());
+		assertThat(LongStream.range(0, 50))
+			.anyMatch((seed) -> !new History(seed, 1, (world) -> world.careless = true).violations.isEmpty());
+	}
+
+	@Test
+	void leasesNeverOverlapAndTokensIncreaseInBatches() {
+		assertThat(LongStream.range(0, 10).mapToObj((seed) -> new History(seed, MANY_KEYS, NO_BUG)))
+			.allSatisfy((history) -> {
+				assertThat(history.violations).isEmpty();
+				assertThat(history.grants).isGreaterThan(300);
+			});
+	}
+
+	@Test
+	void batchThatDoesNotCompareAllVersionsIsFound() {
+		assertThat(new History(0, MANY_KEYS, (world) -> world.carelessBatches = true).violations).isNotEmpty();
 	}
 
 	private static final class History {
@@ -61,26 +81,31 @@ class RecordHistoryTests {
 
 		private final List<String> violations = new ArrayList<>();
 
-		/** The last owner that has used a grant. */
-		private @Nullable Owner holder;
+		/** The last owner that has used a grant of each lock. */
+		private final Map<LockKey, Owner> holders = new HashMap<>();
+
+		private final int keys;
 
 		private int owners;
 
 		private int grants;
 
-		History(long seed, boolean careless) {
+		History(long seed, int keys, Consumer<SimulatedRecords> bug) {
 			this.world = new SimulatedRecords(seed);
-			this.world.careless = careless;
+			this.keys = keys;
+			bug.accept(this.world);
 			this.world.rooms = seed % 2 == 0;
 			this.world.losses = this.world.random.nextDouble() / 20;
 			this.world.delay = () -> millis((this.world.random.nextInt(20) == 0) ? 3_000 : 30);
 			for (int i = 0; i < 6; i++) {
+				// One instance has no batches.
+				this.world.batchSize = (i == 1) ? 1 : 64;
 				LockStore instance = this.world.instance(Duration.ofMinutes(this.world.random.nextInt(15)));
-				for (int callers = i % 3; callers >= 0; callers--) {
+				for (int callers = (i % 3) * (1 + keys / 4); callers >= 0; callers--) {
 					new Owner(instance).ask();
 				}
 			}
-			this.world.advance(Duration.ofMinutes(2));
+			this.world.advance(Duration.ofSeconds((keys == 1) ? 120 : 30));
 		}
 
 		private Duration millis(int most) {
@@ -92,8 +117,10 @@ class RecordHistoryTests {
 
 			private final LockStore instance;
 
-			private final AcquireCommand attempt = new AcquireCommand(KEY, "owner-" + History.this.owners++, "shop",
-					millis(4_000), History.this.world.random.nextInt(4) > 0);
+			private final LockKey key = LockKey.of("orders", History.this.world.random.nextInt(History.this.keys));
+
+			private final AcquireCommand attempt = new AcquireCommand(this.key, "owner-" + History.this.owners++,
+					"shop", millis(4_000), History.this.world.random.nextInt(4) > 0);
 
 			private final LockStore.Subscription subscription;
 
@@ -141,11 +168,10 @@ class RecordHistoryTests {
 				}
 				this.token = granted;
 				this.validUntil = until;
-				Owner before = History.this.holder;
+				Owner before = History.this.holders.put(this.key, this);
 				if (before != null && (before.validUntil > now() || before.token >= granted)) {
 					History.this.violations.add(this.attempt.owner() + " after " + before.attempt.owner());
 				}
-				History.this.holder = this;
 				History.this.grants++;
 				later(500, this::work);
 			}
@@ -159,7 +185,7 @@ class RecordHistoryTests {
 				// Otherwise it dies, and its lease runs out.
 				if (choice < 9) {
 					this.validUntil = Math.min(this.validUntil, now());
-					this.instance.release(KEY, this.attempt.owner(), this.token);
+					this.instance.release(this.key, this.attempt.owner(), this.token);
 				}
 				this.subscription.close();
 				new Owner(this.instance).ask();
@@ -168,7 +194,7 @@ class RecordHistoryTests {
 			private void renew() {
 				long sentAt = now();
 				Duration lease = millis(4_000);
-				then(this.instance.renew(KEY, this.attempt.owner(), this.token, lease), (renewed) -> {
+				then(this.instance.renew(this.key, this.attempt.owner(), this.token, lease), (renewed) -> {
 					if (Boolean.TRUE.equals(renewed) && this.validUntil > now()) {
 						this.validUntil = Math.max(this.validUntil, sentAt + lease.toNanos());
 					}

@@ -33,10 +33,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.LockStore.Subscription;
@@ -68,6 +70,27 @@ final class SimulatedRecords implements Timeline {
 	/** Whether the server compares only whether there is a value: a planted bug. */
 	boolean careless;
 
+	/** Whether a batch compares only its first version: a planted bug. */
+	boolean carelessBatches;
+
+	/** The size of a batch, for instances that start later. */
+	int batchSize = 64;
+
+	/** The server's time for each request, during which it serves no other. */
+	Duration timePerRequest = Duration.ZERO;
+
+	/** The additional time for each write in a batch. */
+	Duration timePerWrite = Duration.ZERO;
+
+	/** The additional time for a listing. */
+	Duration timePerListing = Duration.ZERO;
+
+	/** Whether the request with a number never arrives. */
+	IntPredicate hangs = (number) -> false;
+
+	/** The keys that clients have no permission to use. */
+	Set<LockKey> forbidden = Set.of();
+
 	/** Whether watches that begin now report nothing. */
 	boolean deaf;
 
@@ -88,6 +111,8 @@ final class SimulatedRecords implements Timeline {
 
 	int requests;
 
+	int listings;
+
 	/** The writes of values and tickets. */
 	int writes;
 
@@ -100,6 +125,8 @@ final class SimulatedRecords implements Timeline {
 	private final Map<String, List<Consumer<Stored>>> watches = new HashMap<>();
 
 	private long now;
+
+	private long busyUntil;
 
 	private long numbers;
 
@@ -145,6 +172,11 @@ final class SimulatedRecords implements Timeline {
 		}
 	}
 
+	/** Stops the server. It executes the requests of that time afterwards. */
+	void stall(Duration time) {
+		this.busyUntil = Math.max(this.busyUntil, this.now) + time.toNanos();
+	}
+
 	int watches() {
 		return this.watches.values().stream().mapToInt(List::size).sum();
 	}
@@ -163,13 +195,43 @@ final class SimulatedRecords implements Timeline {
 	}
 
 	private <T> CompletionStage<T> request(Supplier<T> operation) {
-		this.requests++;
+		return request(Duration.ZERO, operation);
+	}
+
+	private <T> CompletionStage<T> request(Duration work, Supplier<T> operation) {
 		CompletableFuture<T> answer = new CompletableFuture<>();
-		transmit(() -> {
-			T result = operation.get();
-			transmit(() -> answer.complete(result));
-		});
+		if (!this.hangs.test(this.requests++)) {
+			transmit(() -> serve(work, () -> {
+				T result = operation.get();
+				transmit(() -> answer.complete(result));
+			}));
+		}
 		return answer;
+	}
+
+	private void serve(Duration work, Runnable execution) {
+		stall(work.plus(this.timePerRequest));
+		if (this.busyUntil == this.now) {
+			execution.run();
+		}
+		else {
+			after(this.busyUntil - this.now, execution);
+		}
+	}
+
+	/** Writes all or nothing, as a transaction does. */
+	private Map<LockKey, Outcome> writeAll(List<Swap> swaps) {
+		Map<LockKey, Outcome> rejected = swaps.stream()
+			.limit(this.carelessBatches ? 1 : swaps.size())
+			.filter((swap) -> !isUnchanged(swap))
+			.collect(Collectors.toMap(Swap::key, (swap) -> Outcome.rejected(stored(swap.key()))));
+		return rejected.isEmpty() ? swaps.stream().collect(Collectors.toMap(Swap::key, this::write)) : rejected;
+	}
+
+	private void authorize(LockKey key) {
+		if (this.forbidden.contains(key)) {
+			throw LockStoreException.nonRetryable("Permission denied");
+		}
 	}
 
 	private Stored stored(LockKey key) {
@@ -264,19 +326,26 @@ final class SimulatedRecords implements Timeline {
 
 		@Override
 		public CompletionStage<Outcome> swap(Swap swap, Change change) {
+			authorize(swap.key());
 			return request(() -> write(swap, change))
 				.thenCompose((outcome) -> (SimulatedRecords.this.terse && !outcome.written())
 						? read(swap.key()).thenApply(Outcome::rejected) : CompletableFuture.completedStage(outcome));
 		}
 
 		@Override
-		public CompletionStage<List<Stored>> swapAll(List<Swap> swaps) {
-			return request(() -> swaps.stream().allMatch(SimulatedRecords.this::isUnchanged)
-					? swaps.stream().map((swap) -> write(swap).stored()).toList() : List.of());
+		public int batchSize(Swap.Type type) {
+			return SimulatedRecords.this.batchSize;
+		}
+
+		@Override
+		public CompletionStage<Map<LockKey, Outcome>> swapAll(List<Swap> swaps) {
+			swaps.forEach((swap) -> authorize(swap.key()));
+			return request(SimulatedRecords.this.timePerWrite.multipliedBy(swaps.size()), () -> writeAll(swaps));
 		}
 
 		@Override
 		public CompletionStage<Stored> read(LockKey key) {
+			authorize(key);
 			return request(() -> counted(stored(key)));
 		}
 
@@ -303,7 +372,8 @@ final class SimulatedRecords implements Timeline {
 
 		@Override
 		public CompletionStage<Map<String, Stored>> list(String start, int limit) {
-			return request(() -> {
+			SimulatedRecords.this.listings++;
+			return request(SimulatedRecords.this.timePerListing, () -> {
 				Map<String, Stored> found = new TreeMap<>(SimulatedRecords.this.values);
 				found.keySet().removeIf((key) -> !key.startsWith(start));
 				return found.keySet().stream().limit(limit).collect(Collectors.toMap((key) -> key, found::get));

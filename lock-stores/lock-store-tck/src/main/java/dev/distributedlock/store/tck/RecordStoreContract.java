@@ -16,7 +16,6 @@
 package dev.distributedlock.store.tck;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -98,6 +97,14 @@ public abstract class RecordStoreContract extends LockStoreContract implements S
 	public final LossyConnection<LockStore> openLossyStore() {
 		LossyConnection<RecordStore> lossy = openLossy();
 		return new LossyConnection<>(store(lossy.store(), awaitTimeout()), lossy.dropReplies(), lossy.cleanup());
+	}
+
+	/**
+	 * Makes {@link #openLossy()} available to {@link BatchedWritesContract}.
+	 * @return the connection
+	 */
+	public final LossyConnection<RecordStore> openLossyRecords() {
+		return openLossy();
 	}
 
 	@BeforeEach
@@ -197,25 +204,6 @@ public abstract class RecordStoreContract extends LockStoreContract implements S
 		Stored second = write(key, Stored.NONE, "same");
 		assertThat(second.version()).isGreaterThan(first.version());
 		isRejected(key, first, second);
-	}
-
-	@Test
-	void valuesThatAreWrittenTogetherAreConfirmedOnlyIfAllWereUnchanged() {
-		List<Swap> swaps = new ArrayList<>();
-		for (int i = 0; i < 64; i++) {
-			LockKey key = newKey();
-			swaps.add(new Swap(key, write(key, Stored.NONE, "old"), "new " + i));
-		}
-		List<Stored> written = await(this.records.swapAll(swaps));
-		if (!written.isEmpty()) {
-			assertThat(written).isEqualTo(swaps.stream().map((swap) -> await(this.records.read(swap.key()))).toList())
-				.extracting(Stored::value)
-				.isEqualTo(swaps.stream().map(Swap::next).toList());
-			Swap current = new Swap(swaps.get(0).key(), written.get(0), "newer");
-			Swap old = new Swap(swaps.get(1).key(), swaps.get(1).seen(), "late");
-			assertThat(await(this.records.swapAll(List.of(current, old)))).isEmpty();
-			assertThat(await(this.records.read(old.key()))).isEqualTo(written.get(1));
-		}
 	}
 
 	@Test

@@ -16,8 +16,8 @@
 package dev.distributedlock.store.zookeeper;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +60,9 @@ final class ZooKeeperRecords implements RecordStore, WaitingRoom {
 	 */
 
 	private static final byte[] NOTHING = new byte[0];
+
+	/** With the longest keys and values, a batch has half the size that servers allow. */
+	private static final int BATCH_SIZE = 64;
 
 	private final ZooKeeperNodes nodes;
 
@@ -129,14 +132,47 @@ final class ZooKeeperRecords implements RecordStore, WaitingRoom {
 	}
 
 	@Override
-	public CompletionStage<List<Stored>> swapAll(List<Swap> swaps) {
+	public int batchSize(Swap.Type type) {
+		return BATCH_SIZE;
+	}
+
+	@Override
+	public CompletionStage<Map<LockKey, Outcome>> swapAll(List<Swap> swaps) {
 		List<Write> writes = swaps.stream().map((swap) -> new Write(swap, this.home.node(swap.key().value()))).toList();
-		List<Op> operations = writes.stream().flatMap((write) -> write.operations(List.of()).stream()).toList();
-		return this.nodes.write(operations).thenApply((result) -> {
-			List<Stored> written = new ArrayList<>();
-			result.written().forEach((state) -> written.add(writes.get(written.size()).stored(state)));
-			return written;
-		});
+		return this.home.acl()
+			.thenApply((acl) -> writes.stream().flatMap((write) -> write.operations(acl).stream()).toList())
+			.thenCompose(this.nodes::write)
+			.thenCompose((result) -> (result.code() == Code.OK)
+					? CompletableFuture.completedStage(written(writes, result)) : rejected(swaps));
+	}
+
+	private static Map<LockKey, Outcome> written(List<Write> writes, Transaction result) {
+		Map<LockKey, Outcome> outcomes = new HashMap<>();
+		Iterator<Stat> states = result.written().iterator();
+		for (Write write : writes) {
+			Swap swap = write.swap();
+			outcomes.put(swap.key(),
+					new Outcome(true, (swap.next() != null) ? write.stored(states.next()) : Stored.NONE));
+		}
+		return outcomes;
+	}
+
+	/**
+	 * Finds the values that have changed, of which a transaction reports only the first.
+	 * The reads are pipelined: a single response could exceed the client's limit, which
+	 * would close its connection.
+	 */
+	private CompletionStage<Map<LockKey, Outcome>> rejected(List<Swap> swaps) {
+		CompletionStage<Map<LockKey, Outcome>> all = CompletableFuture.completedStage(new HashMap<>());
+		for (Swap swap : swaps) {
+			all = all.thenCombine(get(swap.key().value()), (outcomes, stored) -> {
+				if (!stored.equals(swap.seen())) {
+					outcomes.put(swap.key(), Outcome.rejected(stored));
+				}
+				return outcomes;
+			});
+		}
+		return all;
 	}
 
 	@Override

@@ -18,6 +18,7 @@ package dev.distributedlock.store.zookeeper;
 import java.util.UUID;
 
 import dev.distributedlock.store.record.RecordStore;
+import dev.distributedlock.store.tck.BatchedWritesContract;
 import dev.distributedlock.store.tck.RecordStoreContract;
 import dev.distributedlock.store.tck.WaitingRoomContract;
 import org.apache.curator.framework.CuratorFramework;
@@ -33,7 +34,8 @@ import org.junit.jupiter.api.Tag;
  * servers.
  */
 @Tag("proof")
-class ZooKeeperEnsembleIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
+class ZooKeeperEnsembleIntegrationTests extends RecordStoreContract
+		implements WaitingRoomContract, BatchedWritesContract {
 
 	private static TestingCluster cluster;
 

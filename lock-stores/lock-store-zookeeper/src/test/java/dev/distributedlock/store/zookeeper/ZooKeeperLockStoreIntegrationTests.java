@@ -22,6 +22,7 @@ import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.record.RecordStore;
+import dev.distributedlock.store.tck.BatchedWritesContract;
 import dev.distributedlock.store.tck.LossyConnection;
 import dev.distributedlock.store.tck.RecordStoreContract;
 import dev.distributedlock.store.tck.WaitingRoomContract;
@@ -39,7 +40,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Runs the store contract tests on a single server.
  */
-class ZooKeeperLockStoreIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
+class ZooKeeperLockStoreIntegrationTests extends RecordStoreContract
+		implements WaitingRoomContract, BatchedWritesContract {
 
 	private static TestingServer server;
 
