@@ -55,13 +55,12 @@ final class Sweeper {
 
 	static final long PERIOD = TimeUnit.SECONDS.toNanos(5);
 
-	private static final int PAGE = 1_000;
+	static final int PAGE = 1_000;
 
-	/** The pause after a full page. Smaller pages have proportionally shorter ones. */
-	private static final long MAX_PAUSE = TimeUnit.MINUTES.toNanos(1);
+	/** Is read to measure a round trip. It does not matter whether it exists. */
+	private static final LockKey ANY_KEY = LockKey.of("round-trip");
 
-	/** The pause after a listing, as a multiple of its duration. */
-	private static final int REST = 20;
+	private final ListingPause pause = new ListingPause();
 
 	private final RecordCalls calls;
 
@@ -135,12 +134,23 @@ final class Sweeper {
 	}
 
 	private CompletionStage<?> list() {
+		if (!this.pause.needsRoundTrip()) {
+			return list(0);
+		}
+		long start = this.calls.timeline().nanos();
+		return this.calls.send((store) -> store.read(ANY_KEY))
+			// A client that may not read the key has still got a response.
+			.exceptionallyCompose((failure) -> RecordCalls.isRefusal(failure)
+					? CompletableFuture.completedStage(Stored.NONE) : CompletableFuture.failedStage(failure))
+			.thenCompose((stored) -> list(this.calls.timeline().nanos() - start));
+	}
+
+	private CompletionStage<Map<String, Stored>> list(long roundTrip) {
 		long start = this.calls.timeline().nanos();
 		long sentAt = this.calls.now().micros();
 		return this.calls.send((store) -> store.listAfter(this.cursor, PAGE)).whenComplete((page, failure) -> {
-			long pause = Math.max(REST * (this.calls.timeline().nanos() - start),
-					(page != null) ? MAX_PAUSE / PAGE * page.size() : 0);
-			this.skipped = Math.min(pause, MAX_PAUSE) / PERIOD;
+			long duration = this.calls.timeline().nanos() - start;
+			this.skipped = this.pause.after(duration, (page != null) ? page.size() : 0, roundTrip) / PERIOD;
 			if (page != null) {
 				page.forEach(this::observe);
 				turnPage(page, sentAt);

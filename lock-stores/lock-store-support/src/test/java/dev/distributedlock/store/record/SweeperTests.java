@@ -16,6 +16,7 @@
 package dev.distributedlock.store.record;
 
 import java.time.Duration;
+import java.util.Set;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
@@ -114,6 +115,59 @@ class SweeperTests {
 		this.world.requests = 0;
 		this.world.advance(Duration.ofHours(1));
 		assertThat(this.world.requests).isOne();
+	}
+
+	/** In the second case, each listing times out. */
+	@ParameterizedTest
+	@CsvSource({ "260,2", "2500,6" })
+	void expensiveListingsOfTenInstancesTakeLittleOfTheServersTime(int millis, int percent) {
+		this.world.timePerListing = Duration.ofMillis(millis);
+		for (int i = 1; i < 10; i++) {
+			this.world.advance(Duration.ofMillis(500));
+			this.world.instance(Duration.ZERO);
+		}
+		this.world.advance(Duration.ofMinutes(30));
+		this.world.listings = 0;
+		this.world.advance(Duration.ofMinutes(100));
+		assertThat(this.world.timePerListing.multipliedBy(this.world.listings)).isLessThan(Duration.ofMinutes(percent));
+		this.world.timePerListing = Duration.ZERO;
+		assertThat(listingsPerMinuteAfter(Duration.ofMinutes(10))).isEqualTo(120);
+	}
+
+	@Test
+	void distantServerIsListedAsOftenAsANearOne() {
+		this.world.delay = () -> Duration.ofMillis(100);
+		assertThat(listingsPerMinuteAfter(Duration.ofMinutes(1))).isEqualTo(12);
+	}
+
+	@Test
+	void outageCausesNoLongPause() {
+		this.world.losses = 1;
+		this.world.advance(Duration.ofMinutes(3));
+		this.world.losses = 0;
+		assertThat(listingsPerMinuteAfter(Duration.ofSeconds(6))).isEqualTo(12);
+	}
+
+	@Test
+	void oneSlowListingCausesNoLongPause() {
+		this.world.stall(Duration.ofMillis(5_400));
+		assertThat(listingsPerMinuteAfter(Duration.ofSeconds(6))).isEqualTo(12);
+	}
+
+	@Test
+	void listingsResumeSoonAfterATemporarySlowdownEvenIfTheTimedReadIsForbidden() {
+		this.world.forbidden = Set.of(LockKey.of("round-trip"));
+		this.world.timePerListing = Duration.ofMillis(700);
+		this.world.advance(Duration.ofSeconds(30));
+		this.world.timePerListing = Duration.ZERO;
+		assertThat(listingsPerMinuteAfter(Duration.ofMinutes(1))).isEqualTo(12);
+	}
+
+	private int listingsPerMinuteAfter(Duration time) {
+		this.world.advance(time);
+		this.world.listings = 0;
+		this.world.advance(Duration.ofMinutes(1));
+		return this.world.listings;
 	}
 
 	@Test
