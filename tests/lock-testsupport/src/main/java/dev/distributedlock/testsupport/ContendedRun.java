@@ -76,19 +76,23 @@ public record ContendedRun(int sections, int overlaps, int falls, int lost, bool
 	 * @return the observations
 	 */
 	public static ContendedRun of(LockStore one, LockStore two, Callable<?> faults) throws Exception {
+		return of(one, two, KEYS, THREADS, faults);
+	}
+
+	static ContendedRun of(LockStore one, LockStore two, int keys, int threads, Callable<?> faults) throws Exception {
 		try (DefaultLockRegistry first = registry(one, "a"); DefaultLockRegistry second = registry(two, "b")) {
-			Sections sections = new Sections();
+			Sections sections = new Sections(keys);
 			LockLease held = first.acquire(kept(one.traits().maxLease()));
-			ExecutorService executor = Executors.newFixedThreadPool(THREADS);
+			ExecutorService executor = Executors.newFixedThreadPool(threads);
 			AtomicBoolean over = new AtomicBoolean();
-			CountDownLatch ended = new CountDownLatch(THREADS);
-			for (int i = 0; i < THREADS; i++) {
+			CountDownLatch ended = new CountDownLatch(threads);
+			for (int i = 0; i < threads; i++) {
 				DefaultLockRegistry registry = (i % 2 == 0) ? first : second;
 				Random random = new Random(i);
 				executor.execute(() -> {
 					try {
 						while (!over.get()) {
-							sections.run(registry, random.nextInt(KEYS), random.nextInt(LONGEST));
+							sections.run(registry, random.nextInt(keys), random.nextInt(LONGEST));
 						}
 					}
 					finally {
@@ -107,7 +111,7 @@ public record ContendedRun(int sections, int overlaps, int falls, int lost, bool
 			if (!ended.await(60, TimeUnit.SECONDS)) {
 				throw new AssertionError("Threads do not end");
 			}
-			for (int key = 0; key < KEYS; key++) {
+			for (int key = 0; key < keys; key++) {
 				// The lock must be available again; the store may still be recovering.
 				second.acquire(request(key).waitTime(Duration.ofSeconds(120))).close();
 			}
@@ -158,8 +162,8 @@ public record ContendedRun(int sections, int overlaps, int falls, int lost, bool
 
 		private final Map<String, Integer> failures = new ConcurrentHashMap<>();
 
-		private Sections() {
-			for (int i = 0; i < KEYS; i++) {
+		private Sections(int keys) {
+			for (int i = 0; i < keys; i++) {
 				this.inside.add(new ArrayList<>());
 				this.tokens.add(Collections.synchronizedList(new ArrayList<>()));
 			}

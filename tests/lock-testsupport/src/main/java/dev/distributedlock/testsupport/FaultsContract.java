@@ -35,6 +35,8 @@ import java.util.stream.Stream;
 
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.store.AcquireCommand;
@@ -51,7 +53,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Tests how locks behave under server, network and holder faults. The property
- * {@code faults.seconds} sets how long connections are killed.
+ * {@code faults.seconds} sets how long connections are killed, and {@code faults.locks}
+ * how many locks are held during a stall.
  * <p>
  * A subclass starts the servers before each test, and has a constructor without
  * parameters that does not, because {@link #open} also runs in the process of a holder.
@@ -65,6 +68,9 @@ public abstract class FaultsContract {
 	private static final Duration INTERVAL = Duration.ofMillis(300);
 
 	private static final Duration OUTAGE = Duration.ofSeconds(3);
+
+	/** Longer than a command timeout and a renewal period of most record stores. */
+	private static final Duration STALL = Duration.ofMillis(3_500);
 
 	private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -121,6 +127,14 @@ public abstract class FaultsContract {
 	 * @param signal such as {@code -STOP}
 	 */
 	protected abstract void signal(int node, String signal);
+
+	/**
+	 * Returns how many locks the store can hold on a small machine.
+	 * @return the number
+	 */
+	protected int manyLocks() {
+		return Integer.getInteger("faults.locks", 1_000);
+	}
 
 	/** Ends all connections between the stores and the servers. */
 	protected void killConnections() throws Exception {
@@ -205,6 +219,72 @@ public abstract class FaultsContract {
 		});
 	}
 
+	/** With this many threads and keys, a store that has batches uses them. */
+	@Test
+	void lostRepliesAndAKilledLeaderAdmitNoSecondHolderOfManyKeys() throws Exception {
+		check("many keys",
+				ContendedRun.of(openBehindProxies(), openBehindProxies(), manyLocks() / 4, manyLocks() / 10, () -> {
+					pause(OUTAGE);
+					silent(true);
+					pause(INTERVAL);
+					this.proxies.forEach(TcpProxy::cut);
+					silent(false);
+					pause(OUTAGE);
+					int leader = leader();
+					kill(leader);
+					pause(OUTAGE);
+					restart(leader);
+					pause(OUTAGE);
+					return null;
+				}));
+	}
+
+	@Test
+	void heldLocksSurviveAShortStall() throws Exception {
+		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(openBehindProxies()).build()) {
+			// The first command of a client may use up much of its lease.
+			registry.acquire(LockRequest.of("first").waitTime(PATIENCE).leaseTime(PATIENCE)).close();
+			List<CompletionStage<LockLease>> calls = IntStream.range(0, manyLocks())
+				.mapToObj((i) -> registry.acquireAsync(LockRequest.of("held", i).waitTime(PATIENCE)))
+				.toList();
+			List<LockLease> leases = calls.stream().map(FaultsContract::await).toList();
+			Duration lease = leases.stream().map(LockLease::remaining).max(Duration::compareTo).orElseThrow();
+			// The worst time for a stall is just before renewals are due.
+			Awaitility.await("a renewal is due")
+				.atMost(PATIENCE)
+				.until(() -> leases.get(0).remaining().compareTo(lease.multipliedBy(3).dividedBy(4)) < 0);
+
+			stall();
+			long start = System.nanoTime();
+			registry.acquire(LockRequest.of("next").waitTime(PATIENCE)).close();
+			System.out.println(getClass().getSimpleName() + ", stall: next lock after "
+					+ Duration.ofNanos(System.nanoTime() - start));
+
+			Awaitility.await("each lock is renewed or lost").atMost(PATIENCE).until(() -> {
+				Duration unrenewed = lease.minus(STALL).minusNanos(System.nanoTime() - start);
+				return leases.stream().allMatch((held) -> !held.isValid() || held.remaining().compareTo(unrenewed) > 0);
+			});
+			assertThat(leases.stream().filter((held) -> !held.isValid()).count()).as("lost locks").isZero();
+			leases.stream().map(LockLease::closeAsync).toList().forEach(FaultsContract::await);
+		}
+	}
+
+	/**
+	 * A paused cluster would also hold an election, so its requests are delayed instead.
+	 */
+	private void stall() throws InterruptedException {
+		if (ports().size() == 1) {
+			signal(0, "-STOP");
+			pause(STALL);
+			signal(0, "-CONT");
+		}
+		else {
+			this.proxies.forEach(TcpProxy::holdRequests);
+			pause(STALL);
+			this.proxies.forEach(TcpProxy::pass);
+		}
+	}
+
 	private List<Integer> nodes() {
 		return IntStream.range(0, ports().size()).boxed().toList();
 	}
@@ -214,7 +294,10 @@ public abstract class FaultsContract {
 	}
 
 	private void run(String name, Callable<?> faults) throws Exception {
-		ContendedRun seen = ContendedRun.of(openBehindProxies(), openBehindProxies(), faults);
+		check(name, ContendedRun.of(openBehindProxies(), openBehindProxies(), faults));
+	}
+
+	private void check(String name, ContendedRun seen) {
 		System.out.println(getClass().getSimpleName() + ", " + name + ": " + seen);
 		assertThat(seen.overlaps()).as("overlaps in %s", seen).isZero();
 		assertThat(seen.falls()).as("tokens that fell in %s", seen).isZero();

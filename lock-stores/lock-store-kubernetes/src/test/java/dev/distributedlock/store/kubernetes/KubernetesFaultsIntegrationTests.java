@@ -62,6 +62,12 @@ class KubernetesFaultsIntegrationTests extends FaultsContract {
 		return list.at("items").elements().stream().map((lease) -> lease.text("metadata", "name")).toList();
 	}
 
+	/** Each renewal is a request. */
+	@Override
+	protected int manyLocks() {
+		return 50;
+	}
+
 	@Override
 	protected void kill(int node) {
 		this.cluster.kill();
