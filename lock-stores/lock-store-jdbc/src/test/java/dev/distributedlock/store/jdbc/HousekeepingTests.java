@@ -21,11 +21,13 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
+import org.awaitility.Awaitility;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -127,7 +129,10 @@ class HousekeepingTests {
 				next.getValue().run();
 				// Runs after what the task has begun.
 				workers.call(Urgency.ATTEMPT, (connection) -> true).toCompletableFuture().join();
-				next = this.tasks.firstEntry();
+				// A worker that is being replaced may still be running the purge.
+				next = Awaitility.await("the next purge")
+					.pollInterval(Duration.ofMillis(1))
+					.until(this.tasks::firstEntry, Objects::nonNull);
 			}
 		}
 
