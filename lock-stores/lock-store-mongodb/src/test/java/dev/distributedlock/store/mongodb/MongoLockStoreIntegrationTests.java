@@ -15,8 +15,10 @@
  */
 package dev.distributedlock.store.mongodb;
 
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -195,6 +197,32 @@ class MongoLockStoreIntegrationTests extends RecordStoreContract implements Wait
 		this.documents.insertOne(new Document("_id", swaps.get(0).key().value()).append("version", "text"));
 		this.documents.insertOne(new Document("_id", swaps.get(1).key().value()).append("value", 1));
 		assertThat(await(records().swapAll(swaps))).containsOnlyKeys(swaps.get(2).key());
+	}
+
+	@Test
+	void removalIsConfirmedAlthoughTheReadForAnotherKeyOfItsBatchFails() {
+		LockKey key = newKey();
+		Stored seen = await(records().swap(new Swap(key, Stored.NONE, "value"))).stored();
+		try (TcpProxy proxy = new TcpProxy(URI.create(MongoServer.SHARED.url()).getPort())) {
+			CommandListener failingReads = new CommandListener() {
+				@Override
+				public void commandStarted(CommandStartedEvent event) {
+					if (event.getCommandName().equals("find")) {
+						proxy.cut();
+					}
+				}
+			};
+			try (MongoClient failing = MongoClients.create(MongoClientSettings.builder()
+				.applyConnectionString(new ConnectionString(
+						"mongodb://127.0.0.1:" + proxy.port() + "/?directConnection=true&retryReads=false"))
+				.addCommandListener(failingReads)
+				.build());
+					MongoRecords records = new MongoRecords(failing.getDatabase("contract"), COLLECTION,
+							awaitTimeout())) {
+				assertThat(await(records.swapAll(List.of(new Swap(key, seen, null), new Swap(newKey(), seen, null)))))
+					.isEqualTo(Map.of(key, new Outcome(true, Stored.NONE)));
+			}
+		}
 	}
 
 	@Test

@@ -169,6 +169,16 @@ class WriteQueueTests {
 	}
 
 	@Test
+	void queuedReleasesAreSentWhenTheStoreIsClosed() {
+		acquireAll(5_000).forEach(this.world::await);
+		IntStream.range(0, 5_000).forEach(this::release);
+		this.world.advance(Duration.ZERO);
+		this.store.close();
+		this.world.advance(ROUND_TRIP);
+		assertThat(this.world.values.size()).isZero();
+	}
+
+	@Test
 	void storeWithoutBatchesGetsAllWritesAtOnce() {
 		this.world.batchSize = 1;
 		LockStore plain = this.world.instance(Duration.ZERO);
