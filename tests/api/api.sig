@@ -201,6 +201,7 @@ public interface dev.distributedlock.LockMonitor {
   public default boolean revokeGrant(dev.distributedlock.LockKey, long);
   public default java.util.List<dev.distributedlock.Deadlock> deadlocks();
   public default java.util.List<dev.distributedlock.StoredLock> stored(dev.distributedlock.LockKey, int);
+  public default java.util.Map<java.lang.String, java.lang.Long> overdue();
 }
 
 public final class dev.distributedlock.LockMonitor$Held extends java.lang.Record {
@@ -269,6 +270,7 @@ public final class dev.distributedlock.LockOptions {
   public boolean equals(java.lang.Object);
   public dev.distributedlock.LockOptions orElse(dev.distributedlock.LockOptions);
   public dev.distributedlock.LockOptions withWaitLimit(java.time.Duration);
+  public dev.distributedlock.internal.DeclaringMethod declaredBy();
   public int hashCode();
   public java.lang.Boolean renew();
   public java.lang.Integer maxKeys();
@@ -278,6 +280,7 @@ public final class dev.distributedlock.LockOptions {
   public java.time.Duration leaseTime();
   public java.time.Duration maxHold();
   public java.time.Duration waitTime();
+  public java.time.Duration warnAfter();
   public static dev.distributedlock.LockOptions$Builder builder();
   public static final dev.distributedlock.LockOptions NONE;
   public static final java.time.Duration MAX_LEASE;
@@ -286,6 +289,7 @@ public final class dev.distributedlock.LockOptions {
 
 public final class dev.distributedlock.LockOptions$Builder {
   public dev.distributedlock.LockOptions build();
+  public dev.distributedlock.LockOptions$Builder declaredBy(dev.distributedlock.internal.DeclaringMethod);
   public dev.distributedlock.LockOptions$Builder holdAtLeast(java.time.Duration);
   public dev.distributedlock.LockOptions$Builder leaseTime(java.time.Duration);
   public dev.distributedlock.LockOptions$Builder maxHold(java.time.Duration);
@@ -293,6 +297,7 @@ public final class dev.distributedlock.LockOptions$Builder {
   public dev.distributedlock.LockOptions$Builder maxWaiting(java.lang.Integer);
   public dev.distributedlock.LockOptions$Builder renew(java.lang.Boolean);
   public dev.distributedlock.LockOptions$Builder waitTime(java.time.Duration);
+  public dev.distributedlock.LockOptions$Builder warnAfter(java.time.Duration);
 }
 
 public interface dev.distributedlock.LockRegistry {
@@ -319,6 +324,7 @@ public final class dev.distributedlock.LockRequest {
   public dev.distributedlock.LockRequest renew(boolean);
   public dev.distributedlock.LockRequest shared();
   public dev.distributedlock.LockRequest waitTime(java.time.Duration);
+  public dev.distributedlock.LockRequest warnAfter(java.time.Duration);
   public dev.distributedlock.LockRequest withOptions(dev.distributedlock.LockOptions);
   public dev.distributedlock.LockRequest(java.lang.String, dev.distributedlock.LockKey, dev.distributedlock.LockOptions);
   public int hashCode();
@@ -396,6 +402,7 @@ public interface dev.distributedlock.annotation.DistributedLock extends java.lan
   public abstract java.lang.String name();
   public abstract java.lang.String value();
   public abstract java.lang.String waitTime();
+  public abstract java.lang.String warnAfter();
 }
 
 public interface dev.distributedlock.annotation.DistributedLocks extends java.lang.annotation.Annotation {
@@ -419,6 +426,7 @@ public interface dev.distributedlock.annotation.ScheduledLock extends java.lang.
   public abstract java.lang.String leaseTime();
   public abstract java.lang.String maxHold();
   public abstract java.lang.String name();
+  public abstract java.lang.String warnAfter();
 }
 
 public final class dev.distributedlock.annotation.WhenBusy extends java.lang.Enum<dev.distributedlock.annotation.WhenBusy> {
@@ -437,6 +445,7 @@ public final class dev.distributedlock.engine.DefaultLockRegistry implements dev
   public java.util.List<dev.distributedlock.LockMonitor$Held> held();
   public java.util.List<dev.distributedlock.LockMonitor$Waiting> waiting();
   public java.util.List<dev.distributedlock.StoredLock> stored(dev.distributedlock.LockKey, int);
+  public java.util.Map<java.lang.String, java.lang.Long> overdue();
   public java.util.Optional<dev.distributedlock.LockHolder> findHolder(dev.distributedlock.LockKey);
   public java.util.Optional<dev.distributedlock.LockLease> tryAcquire(dev.distributedlock.LockRequest);
   public java.util.concurrent.CompletionStage<dev.distributedlock.LockLease> acquireAsync(dev.distributedlock.LockRequest);

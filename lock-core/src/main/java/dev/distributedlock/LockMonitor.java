@@ -17,6 +17,7 @@ package dev.distributedlock;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 import dev.distributedlock.internal.LockModes;
@@ -34,6 +35,16 @@ public interface LockMonitor {
 	 * @return the grants, longest held first
 	 */
 	List<Held> held();
+
+	/**
+	 * Counts the grants that this instance has held for longer than their
+	 * {@link LockOptions#warnAfter()}, and has neither released nor lost. A grant is
+	 * counted within about a second of that time.
+	 * @return the numbers by lock name, without the names that have none
+	 */
+	default Map<String, Long> overdue() {
+		return Map.of();
+	}
 
 	/**
 	 * Returns the acquisitions of this instance that are currently waiting.

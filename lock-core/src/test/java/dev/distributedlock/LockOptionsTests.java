@@ -37,6 +37,7 @@ class LockOptionsTests {
 			.renew(false)
 			.maxHold(Duration.ZERO)
 			.maxKeys(100)
+			.warnAfter(Duration.ofMinutes(5))
 			.build();
 		assertThat(settings.resolve("orders", asked)).isEqualTo(LockOptions.builder()
 			.waitTime(SECOND.multipliedBy(2))
@@ -44,6 +45,7 @@ class LockOptionsTests {
 			.renew(false)
 			.maxHold(Duration.ZERO)
 			.maxKeys(100)
+			.warnAfter(Duration.ofMinutes(5))
 			.build());
 		assertThat(settings.resolve("other", asked)).isEqualTo(asked);
 		assertThat(settings.resolve("other", LockOptions.NONE)).isEqualTo(LockOptions.builder()
@@ -52,6 +54,7 @@ class LockOptionsTests {
 			.renew(true)
 			.maxHold(Duration.ZERO)
 			.maxKeys(100)
+			.warnAfter(Duration.ofMinutes(5))
 			.build());
 	}
 

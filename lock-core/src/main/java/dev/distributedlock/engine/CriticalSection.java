@@ -18,6 +18,7 @@ package dev.distributedlock.engine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -99,6 +100,9 @@ final class CriticalSection {
 	/** The end of its minimum hold time. */
 	volatile long keptUntil;
 
+	/** Whether it has outlasted {@code warnAfter}. Guarded by the lock's monitor. */
+	private boolean overdue;
+
 	CriticalSection(LocalLock lock, Grant grant, Waiter waiter, Origin origin, long now, LockFactory factory,
 			Timeline time, StoreGateway gateway, Rejections rejections, EventDispatcher listeners) {
 		this.factory = factory;
@@ -167,7 +171,27 @@ final class CriticalSection {
 
 	/** Returns whether the next heartbeat has nothing to do for it. */
 	boolean isQuiet(long now) {
-		return !isAbandoned() && this.renewer.canWait(Heartbeat.PERIOD, now);
+		return !isAbandoned() && this.renewer.canWait(Heartbeat.PERIOD, now) && !isNewlyOverdue(now);
+	}
+
+	/** Returns {@code true} once, when it has been held for too long. */
+	boolean markOverdue(long now) {
+		boolean first = isNewlyOverdue(now);
+		this.overdue |= first;
+		return first;
+	}
+
+	private boolean isNewlyOverdue(long now) {
+		long limit = this.waiter.call.warnAfter().toNanos();
+		return limit != 0 && now - this.since >= limit && this.delivered && !this.overdue;
+	}
+
+	/**
+	 * Returns the thread that runs under it, {@code null} if it has ended or is not bound
+	 * to a thread.
+	 */
+	@Nullable Thread runningThread() {
+		return this.leases.stream().map(DefaultLockLease::acquirer).filter(Objects::nonNull).findFirst().orElse(null);
 	}
 
 	/** Returns whether all threads that should close it have ended. */

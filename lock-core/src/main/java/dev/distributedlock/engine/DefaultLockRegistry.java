@@ -18,6 +18,7 @@ package dev.distributedlock.engine;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
@@ -192,6 +193,11 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 					section.request().maxHolders()))
 			.sorted(Comparator.comparing(Held::heldFor).reversed())
 			.toList();
+	}
+
+	@Override
+	public Map<String, Long> overdue() {
+		return this.engine.overdue().countByName(this.time.nanos());
 	}
 
 	@Override

@@ -73,6 +73,8 @@ final class Engine implements LockFactory {
 
 	private final LockMaintenance maintenance;
 
+	private final OverdueHolds overdue = new OverdueHolds();
+
 	private final Map<HeldPool, PoolDeadlockDetector> pools = new ConcurrentHashMap<>();
 
 	private final Consumer<Waiter> poolWatcher = this::watchPool;
@@ -106,7 +108,7 @@ final class Engine implements LockFactory {
 				time);
 		this.sender = new CommandSender(gateway, this.admission, messages);
 		this.maintenance = new LockMaintenance(this.locks, this.pendingReleases, this.admission, this.sender, gateway,
-				messages, this.runner, listeners);
+				messages, this.runner, listeners, this.overdue);
 	}
 
 	// The heartbeat is created before its work, whose parts need it.
@@ -128,6 +130,10 @@ final class Engine implements LockFactory {
 
 	LockTable locks() {
 		return this.locks;
+	}
+
+	OverdueHolds overdue() {
+		return this.overdue;
 	}
 
 	/** Lets tests check that nothing is left to release. */

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The work of each {@link Heartbeat}: renews leases, and runs the retries, timeouts and
- * cleanup that are due.
+ * The work of each {@link Heartbeat}: renews leases, reports overdue holds, and runs the
+ * retries, timeouts and cleanup that are due.
  */
 final class LockMaintenance {
 
@@ -50,8 +50,11 @@ final class LockMaintenance {
 
 	private final EventDispatcher listeners;
 
+	private final OverdueHolds overdue;
+
 	LockMaintenance(LockTable locks, PendingReleases pendingReleases, AdmissionControl admission, CommandSender sender,
-			StoreGateway gateway, StoreListener messages, EffectRunner runner, EventDispatcher listeners) {
+			StoreGateway gateway, StoreListener messages, EffectRunner runner, EventDispatcher listeners,
+			OverdueHolds overdue) {
 		this.locks = locks;
 		this.pendingReleases = pendingReleases;
 		this.admission = admission;
@@ -60,6 +63,7 @@ final class LockMaintenance {
 		this.messages = messages;
 		this.runner = runner;
 		this.listeners = listeners;
+		this.overdue = overdue;
 	}
 
 	/** Returns whether nothing can become due. */
@@ -79,6 +83,7 @@ final class LockMaintenance {
 		}
 		Queue<Runnable> effects = new ArrayDeque<>();
 		this.admission.runDueWork(now, effects);
+		this.overdue.runDueWork(now, effects);
 		this.runner.run(effects);
 		this.admission.scheduleDueWork(now);
 		this.pendingReleases.sendDue();
@@ -91,6 +96,9 @@ final class LockMaintenance {
 				CriticalSection section = lock.section;
 				if (section != null) {
 					section.renewer.collect(renewals, early, now, effects);
+				}
+				if (section != null && section.markOverdue(now)) {
+					effects.add(() -> this.overdue.add(section));
 				}
 				if (section != null && now - section.grant.grantedAt >= Heartbeat.PERIOD && missesRevocations()) {
 					// An operator may revoke a lock that is held for a long time.

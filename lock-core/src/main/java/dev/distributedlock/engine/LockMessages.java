@@ -20,11 +20,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
 import dev.distributedlock.Deadlock;
+import dev.distributedlock.DeclaringMethod;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKeyDisplay;
 import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Guides;
 import dev.distributedlock.internal.call.LockLosses;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -166,8 +168,29 @@ final class LockMessages {
 	}
 
 	static void logLoss(CriticalSection section, long now) {
-		logger.warn(LoggingListener.LOST, "{}. Its token is {}, and it was acquired {}", loss(section, now),
-				section.token, acquiredBy(section));
+		// A call that hangs may reach its maximum hold time before it is overdue.
+		HolderStackTrace stack = (section.renewer.reachedMaxHold(now) != null) ? HolderStackTrace.of(section) : null;
+		logger.warn(LoggingListener.LOST,
+				loss(section, now) + ". Its token is " + section.token + ", and it was acquired " + acquiredBy(section),
+				stack);
+	}
+
+	/**
+	 * Logs that a lock is held for too long.
+	 * @param postponed the number of overdue holds of that name that are not logged yet
+	 */
+	static void overdue(CriticalSection section, int postponed, long now) {
+		DeclaringMethod method = section.request().options().declaredBy();
+		String name = section.request().name();
+		String message = "Lock " + section.describe() + " has been held for " + duration(section.heldFor(now))
+				+ ((method != null) ? " by " + method.location() : "") + ", and may be stuck. Its token is "
+				+ section.token + ", and it was acquired " + acquiredBy(section) + ". "
+				+ ((postponed > 0) ? "Further overdue locks with this name: " + postponed + ". " : "")
+				+ "If this duration is normal, raise distributed-lock.locks"
+				+ (name.matches("[a-z0-9-]+") ? "." + name : "[" + name + "]") + ".warn-after (now "
+				+ duration(section.waiter.call.warnAfter()) + "). Otherwise see " + Guides.URL
+				+ "operations.md#a-lock-is-stuck";
+		logger.warn(LoggingListener.OVERDUE, message, HolderStackTrace.of(section));
 	}
 
 }

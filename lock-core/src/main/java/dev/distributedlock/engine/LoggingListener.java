@@ -60,6 +60,8 @@ final class LoggingListener implements LockListener {
 
 	static final Marker LOST = MarkerFactory.getMarker("lock-lost");
 
+	static final Marker OVERDUE = MarkerFactory.getMarker("lock-overdue");
+
 	static final Marker ABANDONED = MarkerFactory.getMarker("lock-abandoned");
 
 	static final Marker DEADLOCK = MarkerFactory.getMarker("lock-deadlock");

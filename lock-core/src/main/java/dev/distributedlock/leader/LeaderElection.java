@@ -134,6 +134,7 @@ public final class LeaderElection implements AutoCloseable {
 			.waitTime(ChronoUnit.FOREVER.getDuration())
 			.renew(true)
 			.maxHold(Duration.ZERO)
+			.warnAfter(Duration.ZERO)
 			.holdAtLeast(Duration.ZERO);
 		this.thread = new TimerThread("distributed-lock-leader-" + name);
 		this.losses = new TimerThread("distributed-lock-leader-losses-" + name);

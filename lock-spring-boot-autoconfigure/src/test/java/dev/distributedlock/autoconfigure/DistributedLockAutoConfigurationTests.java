@@ -100,6 +100,7 @@ class DistributedLockAutoConfigurationTests {
 					.maxHold(Duration.ofMinutes(10))
 					.maxWaiting(7)
 					.maxKeys(8)
+					.warnAfter(Duration.ofHours(2))
 					.build());
 				assertThat(settings.resolve("a.b", LockOptions.NONE).waitTime()).isEqualTo(Duration.ofSeconds(9));
 			});

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -53,6 +54,16 @@ public record DeclarationSite(Method method, Class<?> type, String annotation) {
 	 */
 	public boolean isJob() {
 		return MergedAnnotations.from(this.method, SearchStrategy.TYPE_HIERARCHY).isPresent(ScheduledLock.class);
+	}
+
+	/** Returns whether the method has {@link Scheduled}. */
+	public boolean isScheduled() {
+		return isScheduled(this.method);
+	}
+
+	/** Returns whether a method has {@link Scheduled}. */
+	public static boolean isScheduled(Method method) {
+		return MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).isPresent(Scheduled.class);
 	}
 
 	/** Returns the name of a lock without a declared name: {@code OrderService.pay}. */

@@ -20,10 +20,9 @@ import java.lang.reflect.Method;
 import java.util.Iterator;
 import java.util.Set;
 
+import dev.distributedlock.interceptor.DeclarationSite;
+
 import org.springframework.aop.SpringProxy;
-import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.ReflectionUtils;
 
@@ -57,8 +56,9 @@ enum Caller {
 	// the stack would replace the scheduler or the observation registry of the
 	// application.
 	static Caller of(Method job) {
-		return !isScheduled(job) ? SCHEDULER : StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-			.walk((frames) -> of(job, frames.iterator()));
+		return !DeclarationSite.isScheduled(job) ? SCHEDULER
+				: StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+					.walk((frames) -> of(job, frames.iterator()));
 	}
 
 	private static Caller of(Method job, Iterator<StackFrame> frames) {
@@ -87,11 +87,7 @@ enum Caller {
 			return false;
 		}
 		Method method = ReflectionUtils.findMethod(type, job.getName());
-		return method != null && isScheduled(method);
-	}
-
-	static boolean isScheduled(Method method) {
-		return MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).isPresent(Scheduled.class);
+		return method != null && DeclarationSite.isScheduled(method);
 	}
 
 }

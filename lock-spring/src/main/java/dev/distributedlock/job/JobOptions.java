@@ -83,7 +83,9 @@ final class JobOptions {
 
 	/** Returns the request for a claim, whose name keeps it out of the lock's meters. */
 	LockRequest claim(LockKey key) {
-		return new LockRequest(claimName(), key, explicit()).leaseTime(claimLease()).holdAtLeast(Duration.ZERO);
+		return new LockRequest(claimName(), key, explicit()).leaseTime(claimLease())
+			.holdAtLeast(Duration.ZERO)
+			.warnAfter(Duration.ZERO);
 	}
 
 	/** Returns the request for the job's lock, with the default wait time. */
@@ -95,6 +97,8 @@ final class JobOptions {
 				LockOptions.builder()
 					.leaseTime(lease)
 					.maxHold(this.declared.options().maxHold())
+					.warnAfter(this.declared.options().warnAfter())
+					.declaredBy(this.declared.options().declaredBy())
 					.holdAtLeast(Duration.ZERO)
 					.build());
 	}

@@ -95,12 +95,12 @@ record LocksDescriptor(String store, @Nullable String instance, @Nullable List<J
 
 	/** Description of {@link LockOptions}. */
 	public record OptionsDescriptor(@Nullable Duration waitTime, @Nullable Duration leaseTime, @Nullable Boolean renew,
-			@Nullable Duration maxHold, @Nullable Duration holdAtLeast, @Nullable Integer maxWaiting,
-			@Nullable Integer maxKeys) {
+			@Nullable Duration maxHold, @Nullable Duration warnAfter, @Nullable Duration holdAtLeast,
+			@Nullable Integer maxWaiting, @Nullable Integer maxKeys) {
 
 		static OptionsDescriptor of(LockOptions options) {
 			return new OptionsDescriptor(options.waitTime(), options.leaseTime(), options.renew(), options.maxHold(),
-					options.holdAtLeast(), options.maxWaiting(), options.maxKeys());
+					options.warnAfter(), options.holdAtLeast(), options.maxWaiting(), options.maxKeys());
 		}
 
 	}

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
+import dev.distributedlock.DeclaringMethod;
 import dev.distributedlock.InvalidLockKeyException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockOptions;
@@ -87,10 +88,12 @@ public final class DeclaredStrings {
 	 */
 	LockOptions options(DistributedLock lock, DeclarationSite declaration) {
 		LockOptions.Builder options = LockOptions.builder()
+			.declaredBy(new DeclaringMethod(declaration.location(), declaration.isJob() || declaration.isScheduled()))
 			.maxWaiting((lock.maxWaiting() >= 0) ? lock.maxWaiting() : null);
 		duration("waitTime", lock.waitTime(), declaration, (time) -> options.waitTime(time).build());
 		duration("leaseTime", lock.leaseTime(), declaration, (time) -> options.leaseTime(time).build());
 		duration("maxHold", lock.maxHold(), declaration, (time) -> options.maxHold(time).build());
+		duration("warnAfter", lock.warnAfter(), declaration, (time) -> options.warnAfter(time).build());
 		duration("holdAtLeast", lock.holdAtLeast(), declaration, (time) -> options.holdAtLeast(time).build());
 		return options.build();
 	}

@@ -85,6 +85,7 @@ final class LockedMethodParser {
 		written.put("fair", lock.fair());
 		written.put("leaseTime", !lock.leaseTime().isEmpty());
 		written.put("maxHold", !lock.maxHold().isEmpty());
+		written.put("warnAfter", !lock.warnAfter().isEmpty());
 		written.put("holdAtLeast", !lock.holdAtLeast().isEmpty());
 		List<String> rejected = written.keySet().stream().filter(written::get).toList();
 		if (!rejected.isEmpty()) {

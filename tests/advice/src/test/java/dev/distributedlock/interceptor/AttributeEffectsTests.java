@@ -187,6 +187,11 @@ class AttributeEffectsTests {
 		public void maxHold() {
 		}
 
+		@DistributedLock(warnAfter = "7m")
+		@Requests(path = "options.warnAfter", value = "PT7M")
+		public void warnAfter() {
+		}
+
 		@DistributedLock(holdAtLeast = "7m")
 		@Requests(path = "options.holdAtLeast", value = "PT7M")
 		public void holdAtLeast() {
@@ -226,6 +231,12 @@ class AttributeEffectsTests {
 		@ScheduledLock(maxHold = "7m")
 		@Requests(path = "options.maxHold", value = "PT7M")
 		public void maxHold() {
+		}
+
+		@Scheduled(cron = "0 0 3 * * *")
+		@ScheduledLock(warnAfter = "7m")
+		@Requests(path = "options.warnAfter", value = "PT7M")
+		public void warnAfter() {
 		}
 
 		@ScheduledLock(holdAtLeast = "7m")

@@ -1,0 +1,28 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock;
+
+/**
+ * The method whose annotation declares a lock. The warning about an
+ * {@linkplain LockOptions#warnAfter() overdue} hold names it. The annotations of this
+ * library set it, and so can a custom aspect.
+ *
+ * @param location the method, for messages, such as {@code OrderService.pay(Order)}
+ * @param scheduled whether it is a scheduled job, which is overdue after 2 hours instead
+ * of 5 minutes by default
+ */
+public record DeclaringMethod(String location, boolean scheduled) {
+}
