@@ -31,6 +31,7 @@ import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
+import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.internal.call.CallContext;
@@ -46,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The claims of one run (see {@link Schedule}), which stay taken afterwards. Used by one
- * thread at a time.
+ * thread at a time, apart from the release after a revocation.
  */
 final class RunClaims {
 
@@ -83,6 +84,9 @@ final class RunClaims {
 
 	/** The claims that are renewed during the run. */
 	private final Map<Taken, LeaseGroup> open = new LinkedHashMap<>();
+
+	/** The claims that have ended during the run. */
+	private final List<Taken> lost = new ArrayList<>();
 
 	private boolean acquired;
 
@@ -127,7 +131,9 @@ final class RunClaims {
 				Taken taken = new Taken(claim.getKey(), claim.getValue(), this.clock.now());
 				if (isHeldDuringTheRun(taken.claim(), interval)) {
 					claimed.held().all().forEach(CallContext::detach);
-					this.open.put(taken, claimed.held());
+					synchronized (this) {
+						this.open.put(taken, claimed.held());
+					}
 				}
 				else {
 					// The minimum hold time keeps the claim held.
@@ -266,15 +272,40 @@ final class RunClaims {
 		}
 	}
 
+	/**
+	 * Stops renewing the claims if an operator revokes the job's lock. Otherwise the
+	 * claim of a run that hangs would still keep all instances from running the job.
+	 */
+	void releaseIfRevoked(LockLease lock) {
+		lock.onLost((loss) -> {
+			// Not every store can tell the holder why its lock has ended.
+			if (loss.reason() == Reason.REVOKED || loss.reason() == Reason.NOT_HELD) {
+				releaseOpen();
+			}
+		});
+	}
+
+	private synchronized void releaseOpen() {
+		this.open.values().forEach((held) -> held.all().forEach((lease) -> lease.detach().closeAsync()));
+		this.lost.addAll(this.open.keySet());
+		this.open.clear();
+	}
+
 	/** Leaves the claims to the store after an attempt. Never fails the run. */
 	void end(JobCall call) {
-		List<Taken> lost = new ArrayList<>();
-		this.open.forEach((taken, held) -> {
+		Map<Taken, LeaseGroup> open;
+		List<Taken> lost;
+		synchronized (this) {
+			open = new LinkedHashMap<>(this.open);
+			lost = new ArrayList<>(this.lost);
+			this.open.clear();
+			this.lost.clear();
+		}
+		open.forEach((taken, held) -> {
 			if (!prolong(taken, () -> held)) {
 				lost.add(taken);
 			}
 		});
-		this.open.clear();
 		for (Taken taken : lost) {
 			if (!prolong(taken, () -> call.acquire(this.options.claim(taken.key()).waitTime(Duration.ZERO)))) {
 				break;

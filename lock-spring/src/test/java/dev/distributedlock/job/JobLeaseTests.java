@@ -22,6 +22,7 @@ import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.job.JobCluster.Instance;
 import dev.distributedlock.store.StoreTraits;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -102,6 +103,26 @@ class JobLeaseTests {
 			assertThat(other.longestCall).as("crash after %d s", seconds).isLessThan(Duration.ofSeconds(61));
 			assertThat(other.runs).isNotEmpty();
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "0 */10 * * * *", "rate PT10M", "delay PT10M" })
+	void otherInstanceTakesOverFromARunWhoseLockIsRevoked(String schedule) {
+		JobCluster cluster = new JobCluster(schedule, Duration.ofMinutes(55));
+		cluster.declared = cluster.declared.warnAfter(Duration.ofMinutes(20));
+		cluster.start(Duration.ZERO, (it) -> {
+			it.clock.pause(Duration.ofMinutes(22));
+			assertThat(it.registry.overdue()).as("only the job, and none of its claims").containsOnlyKeys("report");
+			assertThat(it.registry.revokeGrant(it.job.key(), LockContext.current().token())).isTrue();
+			it.clock.pause(Duration.ofSeconds(1));
+			// Holders are notified on a real thread.
+			Awaitility.await().until(() -> it.registry.held().stream().noneMatch((held) -> Job.isClaim(held.key())));
+			it.clock.pause(Duration.ofHours(1));
+		});
+		Instance other = cluster.start(Duration.ofSeconds(1), (it) -> {
+		});
+		cluster.time.run();
+		assertThat(other.count(JobOutcome.SUCCEEDED)).isEqualTo(3);
 	}
 
 	private static Consumer<Instance> crashAfter(Duration time) {

@@ -19,8 +19,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -34,7 +35,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 final class VirtualScheduler implements Timeline {
 
-	private final PriorityQueue<Event> events = new PriorityQueue<>(
+	/** Thread-safe, because the listeners of a lost lock run on real threads. */
+	private final Queue<Event> events = new PriorityBlockingQueue<>(16,
 			Comparator.comparingLong(Event::at).thenComparingLong(Event::order));
 
 	/** Released when the running activity waits or ends. */
@@ -42,7 +44,7 @@ final class VirtualScheduler implements Timeline {
 
 	private final List<Throwable> failures = new ArrayList<>();
 
-	private long now;
+	private volatile long now;
 
 	private long order;
 
@@ -54,7 +56,7 @@ final class VirtualScheduler implements Timeline {
 	}
 
 	@Override
-	public Runnable after(long delayNanos, Runnable task) {
+	public synchronized Runnable after(long delayNanos, Runnable task) {
 		Event event = new Event(this.now + Math.max(0, Math.min(delayNanos, Long.MAX_VALUE / 4)), this.order++, task);
 		this.events.add(event);
 		return () -> this.events.remove(event);
