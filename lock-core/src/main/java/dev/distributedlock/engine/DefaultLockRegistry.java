@@ -67,6 +67,11 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 	 * Completing that future wakes its thread and also publishes the section to it.
 	 */
 
+	/** A long listing takes many commands, so it gets more time. */
+	private static final int LISTED_PER_TIMEOUT = 10_000;
+
+	private static final int MAX_LISTING_TIMEOUTS = 5;
+
 	private final LockSettings settings;
 
 	private final TimerThread timer;
@@ -229,7 +234,9 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 
 	@Override
 	public List<StoredLock> stored(@Nullable LockKey within, int limit) {
-		return this.gateway.ask(StoreFeature.ADMINISTRATION, (store) -> WaitForGraph.locksOf(store, within, limit));
+		int timeouts = Math.min(1 + limit / LISTED_PER_TIMEOUT, MAX_LISTING_TIMEOUTS);
+		return this.gateway.ask(StoreFeature.ADMINISTRATION, timeouts,
+				(store) -> WaitForGraph.locksOf(store, within, limit));
 	}
 
 	@Override

@@ -187,12 +187,17 @@ final class StoreGateway {
 	 * this query even though locking works.
 	 */
 	<T> T ask(@Nullable StoreFeature needed, Function<LockStore, CompletionStage<T>> question) {
+		return ask(needed, /* timeouts= */ 1, question);
+	}
+
+	/** Asks a question whose response may take the given number of command timeouts. */
+	<T> T ask(@Nullable StoreFeature needed, int timeouts, Function<LockStore, CompletionStage<T>> question) {
 		if (needed != null && !this.traits.has(needed)) {
 			throw new UnsupportedOperationException(
 					"The store '" + this.name + "' can neither list the locks of all instances nor end their grants");
 		}
 		CompletableFuture<T> response = sendUntracked(question);
-		if (!TimedWaits.await(response, TimedWaits.nanos(this.timeout), this.time)) {
+		if (!TimedWaits.await(response, TimedWaits.nanos(this.timeout.multipliedBy(timeouts)), this.time)) {
 			throw this.rejections.noResponse();
 		}
 		try {

@@ -15,8 +15,10 @@
  */
 package dev.distributedlock.definition;
 
+import dev.distributedlock.LockKey;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A lock declared in the application, as used by startup reports, meters and the
@@ -27,8 +29,16 @@ import dev.distributedlock.LockRequest;
  * @param key the expression for its key, empty if the name identifies a single lock
  * @param options the options specified in the declaration
  * @param behavior its mode, and how failures are handled
+ * @param prefix the leading parts of all its keys: its name, or else its method if it has
+ * no key; {@code null} if it has a key and no name
  */
-public record LockDefinition(String name, String location, String key, LockOptions options, Behavior behavior) {
+public record LockDefinition(String name, String location, String key, LockOptions options, Behavior behavior,
+		@Nullable LockKey prefix) {
+
+	/** Creates the definition of a lock with a declared name. */
+	public LockDefinition(String name, String location, String key, LockOptions options, Behavior behavior) {
+		this(name, location, key, options, behavior, LockKey.of(name));
+	}
 
 	/**
 	 * How a declared lock is acquired, and how to handle calls that do not acquire it.

@@ -19,23 +19,30 @@ import java.time.Duration;
 import java.util.List;
 
 import dev.distributedlock.LockHolder;
+import dev.distributedlock.StoredLock;
 import dev.distributedlock.job.JobStatus;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
- * Describes the holder of a lock, which may be any instance. Durations are written as
+ * Describes the holder of a lock, which may be any instance. If a name has several held
+ * locks, it describes the oldest one and lists all of them. Durations are written as
  * ISO-8601 strings.
  *
  * @param name the name of the lock
  * @param key the identity of the lock or its fingerprint
- * @param held whether the lock is held, {@code null} if the store does not report it
+ * @param held whether the lock is held, {@code null} if the store does not report it or
+ * could not be searched completely
  * @param holder the holder, {@code null} if there is none or it is unknown
  * @param jobs the jobs that run under the lock, {@code null} if there are none
+ * @param locks the held locks of the name, oldest first; {@code null} if the request
+ * identifies one holder
+ * @param truncated {@code true} if there may be further locks, otherwise {@code null}
  */
 record HolderDescriptor(String name, String key, @Nullable Boolean held, HolderDescriptor.@Nullable Holder holder,
-		@Nullable List<JobStatus> jobs) implements OperationResponseBody {
+		@Nullable List<JobStatus> jobs, @Nullable List<LocksDescriptor.StoredLockDescriptor> locks,
+		@Nullable Boolean truncated) implements OperationResponseBody {
 
 	/**
 	 * The holder of a lock, as reported by the store.
@@ -52,6 +59,11 @@ record HolderDescriptor(String name, String key, @Nullable Boolean held, HolderD
 	 */
 	public record Holder(String instance, long token, @Nullable Duration heldFor, @Nullable Duration remaining,
 			String mode, @Nullable Integer others) {
+
+		static Holder firstOf(StoredLock lock) {
+			LockHolder first = lock.holders().get(0);
+			return of(first, Math.max(first.others(), lock.holders().size() - 1));
+		}
 
 		static Holder of(LockHolder holder, @Nullable Integer others) {
 			return new Holder(holder.instance(), holder.token(), holder.heldFor(), holder.remaining(), holder.mode(),

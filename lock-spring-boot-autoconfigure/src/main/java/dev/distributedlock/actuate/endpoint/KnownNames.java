@@ -16,11 +16,13 @@
 package dev.distributedlock.actuate.endpoint;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockKeyDisplay;
+import dev.distributedlock.definition.LockDefinition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +34,13 @@ final class KnownNames {
 
 	private final Map<String, String> names = new HashMap<>();
 
-	KnownNames(Stream<String> names) {
+	KnownNames(List<LockDefinition> definitions, Stream<String> names) {
 		names.forEach((name) -> this.names.put(LockKey.of(name).value(), name));
+		for (LockDefinition definition : definitions) {
+			if (definition.prefix() != null) {
+				this.names.put(definition.prefix().value(), definition.name());
+			}
+		}
 	}
 
 	/** Returns the name of a lock, {@code null} if it is not known. */

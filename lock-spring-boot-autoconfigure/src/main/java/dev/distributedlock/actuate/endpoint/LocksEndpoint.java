@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -73,8 +74,6 @@ public final class LocksEndpoint {
 
 	static final String REVOCATION_DISABLED = "Revoking a lock requires distributed-lock.revocation.enabled=true";
 
-	private static final int CLAIMS_PER_JOB = 60;
-
 	private final LockStore store;
 
 	private final LockMonitor monitor;
@@ -90,6 +89,8 @@ public final class LocksEndpoint {
 	private final Show showValues;
 
 	private final LockRevocation revocation;
+
+	private final LockFinder finder;
 
 	/**
 	 * Creates an endpoint.
@@ -113,6 +114,7 @@ public final class LocksEndpoint {
 		this.instance = instance;
 		this.showValues = Objects.requireNonNull(showValues, "'showValues' must not be null");
 		this.revocation = Objects.requireNonNull(revocation, "'revocation' must not be null");
+		this.finder = new LockFinder(monitor, settings, definitions, () -> jobs.get().size());
 	}
 
 	/**
@@ -120,8 +122,9 @@ public final class LocksEndpoint {
 	 * on request, those of all instances.
 	 * @param cluster whether to query the store for the locks of all instances
 	 * @param name the lock name to filter by, or {@code null} for all locks
-	 * @param state describes only locks that are held, or only those that are waited for,
-	 * among the first {@value #MAX_LIMIT} in the store; {@code null} for both
+	 * @param state describes only locks that are held, oldest first unless a page is
+	 * given, or only those that are waited for, among the first {@value #MAX_LIMIT} in
+	 * the store; {@code null} for both
 	 * @param limit the maximum number of locks to return from the store, 1 to
 	 * {@value #MAX_LIMIT}; {@value #DEFAULT_LIMIT} if {@code null}
 	 * @param page the 1-based page number, with the limit as the page size, among the
@@ -142,14 +145,15 @@ public final class LocksEndpoint {
 	 * Queries the store for the holder of a lock, and for the state of the jobs that use
 	 * it.
 	 * <p>
-	 * A named lock is addressed by its name and the value of its key, such as
-	 * {@code locks/orders?key=42}, or by the name alone if it has no key. A lock without
-	 * a name is addressed by its key in place of the name, such as {@code locks/42}. A
-	 * key with more than one part is addressed by its full {@linkplain LockKey#value()
-	 * identity}, such as {@code locks/orders?identity=orders:eu:42}; the name is then
-	 * only echoed in the response.
+	 * A name alone, such as {@code locks/orders}, lists the held locks of that name,
+	 * oldest first. One lock is addressed by its key as it is listed or logged, such as
+	 * {@code locks/orders?key=sha256/8314733e}, or by the value of its key, such as
+	 * {@code locks/orders?key=42}. The key of a lock without a name may take the place of
+	 * the name, as in {@code locks/42}. A key that code has built from several parts is
+	 * addressed by its full {@linkplain LockKey#value() identity}, such as
+	 * {@code locks/orders?identity=orders:eu:42}.
 	 * @param name the name of the lock
-	 * @param key the key value, if the key has a single part
+	 * @param key the value of the key, or the key as it is shown
 	 * @param identity the full identity, as an alternative to the key
 	 * @return the holder
 	 * @throws InvalidEndpointRequestException if the parameters do not identify a lock
@@ -165,7 +169,7 @@ public final class LocksEndpoint {
 	 * addressed as for {@link #holder(String, String, String)}.
 	 * @param name the name of the lock
 	 * @param token the fencing token of the grant
-	 * @param key the key value, if the key has a single part
+	 * @param key the value of the key, or the key as it is shown
 	 * @param identity the full identity, as an alternative to the key
 	 * @return whether the grant was revoked, and which instance held it
 	 * @throws InvalidEndpointRequestException if revocation is disabled, if the store
@@ -188,10 +192,11 @@ public final class LocksEndpoint {
 
 	RevocationDescriptor revoke(String name, long token, @Nullable String key, @Nullable String identity,
 			boolean showKeys, @Nullable String principal) {
-		LockKey lockKey = addressed(name, key, identity);
-		String shown = display(showKeys).identity(name, lockKey);
+		LockAddress address = new LockAddress(name, key, identity);
+		LockKey lockKey = toRevoke(address, token);
+		String shown = shown(address, lockKey, showKeys);
 		// Without a key, the given name may itself be the key of a lock without a name.
-		KnownNames names = names((key != null) ? LockKey.of(name).value() : null);
+		KnownNames names = this.finder.names((key != null) ? name : null);
 		try {
 			return this.revocation.revoke(lockKey, names, token, principal)
 				.map((holder) -> new RevocationDescriptor(name, shown, token, true, holder, null))
@@ -203,6 +208,48 @@ public final class LocksEndpoint {
 		}
 	}
 
+	/** Different locks may have equal tokens, so a token alone never selects a lock. */
+	private LockKey toRevoke(LockAddress address, long token) {
+		Predicate<StoredLock> hasToken = (lock) -> lock.holders().stream().anyMatch((it) -> it.token() == token);
+		Listing found = find(address, hasToken);
+		List<StoredLock> locks = (found.locks().size() > 1) ? found.locks().stream().filter(hasToken).toList()
+				: found.locks();
+		if (locks.size() > 1) {
+			throw invalid("Several locks match and have this token. Specify the 'identity' of the lock", null);
+		}
+		if (locks.isEmpty() && found.truncated()) {
+			throw invalid(
+					"The store could not be searched completely for this fingerprint. "
+							+ "Send the request to the instance that holds the lock, or specify the value of the key",
+					null);
+		}
+		if (locks.isEmpty() && address.isNameOnly() && hasKeys(address.name())) {
+			throw invalid("This lock has keys. Add the 'key' that a GET request for this path lists", null);
+		}
+		return locks.isEmpty() ? address.keys(this.finder).get(0) : locks.get(0).key();
+	}
+
+	/** A real key may look like a fingerprint, so the literal meaning comes first. */
+	private Listing find(LockAddress address, Predicate<StoredLock> wanted) {
+		Listing literal = this.finder.lookUp(address.keys(this.finder));
+		String fingerprint = address.fingerprint();
+		return (fingerprint == null || literal.locks().stream().anyMatch(wanted)) ? literal
+				: literal.and(this.finder.withFingerprint(address.name(), fingerprint, wanted));
+	}
+
+	private boolean hasKeys(String name) {
+		return this.finder.declared(name).stream().anyMatch((definition) -> !definition.key().isEmpty());
+	}
+
+	/**
+	 * A fingerprint that was not found is repeated as it is, rather than hashed again.
+	 */
+	private static String shown(LockAddress address, LockKey key, boolean showKeys) {
+		String fingerprint = address.fingerprint();
+		return (fingerprint != null && key.value().endsWith(fingerprint)) ? address.name() + ':' + fingerprint
+				: display(showKeys).identity(address.name(), key);
+	}
+
 	LocksDescriptor locks(@Nullable Boolean cluster, @Nullable String name, @Nullable State state,
 			@Nullable Integer limit, @Nullable Integer page, boolean showKeys) {
 		int max = (limit != null) ? limit : DEFAULT_LIMIT;
@@ -212,18 +259,18 @@ public final class LocksEndpoint {
 		if (page != null && page < 1) {
 			throw invalid("'page' must be at least 1 but was " + page, null);
 		}
-		if (name != null && !showKeys && Sha256.hasSecret() && !isDeclared(name)) {
+		if (name != null && !showKeys && Sha256.hasSecret() && this.finder.declared(name).isEmpty()) {
 			throw invalid(
 					"'name' must be the name of a declared lock, so that fingerprints of guessed keys stay secret",
 					null);
 		}
 		LockKeyDisplay display = display(showKeys);
 		long before = (page != null) ? (page - 1L) * max : 0;
-		// Fetch one extra lock to detect truncation.
-		int asked = 1 + ((state != null || page != null) ? MAX_LIMIT : max);
 		boolean all = Boolean.TRUE.equals(cluster);
-		List<StoredLock> found = all ? stored(name, asked) : List.of();
-		List<StoredLockDescriptor> stored = describe(found, state, page != null, names(name), display);
+		Listing found = all ? stored(name, state, max, page != null)
+				: new Listing(List.of(), /* truncated= */ false);
+		List<StoredLockDescriptor> stored = describe(found.locks(), state, page != null, this.finder.names(name),
+				display);
 		List<LockMonitor.Held> held = this.monitor.held()
 			.stream()
 			.filter((grant) -> !Job.isClaim(grant.key()))
@@ -243,9 +290,9 @@ public final class LocksEndpoint {
 					.toList(),
 				held.stream().limit(MAX_LIMIT).map((grant) -> HeldDescriptor.of(grant, display)).toList(),
 				waiting.stream().limit(MAX_LIMIT).map((waiter) -> WaitingDescriptor.of(waiter, display)).toList(),
-				all ? instances(found) : null, all ? stored.stream().skip(before).limit(max).toList() : null,
-				all ? stored.size() > before + max || found.size() >= asked : null, totalIfMore(held),
-				totalIfMore(waiting), deadlocks(name));
+				all ? instances(found.locks()) : null, all ? stored.stream().skip(before).limit(max).toList() : null,
+				all ? stored.size() > before + max || found.truncated() : null, totalIfMore(held), totalIfMore(waiting),
+				deadlocks(name));
 	}
 
 	private List<Job> jobsNamed(@Nullable String name) {
@@ -263,10 +310,6 @@ public final class LocksEndpoint {
 					|| deadlock.cycle().stream().anyMatch((lock) -> name.equals(lock.name())))
 			.toList();
 		return found.isEmpty() ? null : found;
-	}
-
-	private boolean isDeclared(String name) {
-		return this.definitions.get().stream().anyMatch((definition) -> name.equals(definition.name()));
 	}
 
 	private static @Nullable Integer totalIfMore(List<?> locks) {
@@ -299,68 +342,53 @@ public final class LocksEndpoint {
 		return sorted.values();
 	}
 
-	/** Lists locks other than claims, which must not use up the limit. */
-	private List<StoredLock> stored(@Nullable String name, int limit) {
+	private Listing stored(@Nullable String name, @Nullable State state, int limit, boolean paged) {
 		try {
-			for (int asked = limit + CLAIMS_PER_JOB * jobsNamed(name).size();; asked *= 4) {
-				List<StoredLock> all = this.monitor.stored((name != null) ? lockKey(name, null, null) : null, asked);
-				List<StoredLock> locks = all.stream().filter((lock) -> !Job.isClaim(lock.key())).limit(limit).toList();
-				if (all.size() < asked || locks.size() == limit) {
-					return locks;
-				}
+			if (state == State.HELD && !paged) {
+				return this.finder.listAll(name).heldOldestFirst().first(MAX_LIMIT);
 			}
+			return this.finder.list(name, (state != null || paged) ? MAX_LIMIT : limit);
 		}
 		catch (UnsupportedOperationException ex) {
 			throw invalid(String.valueOf(ex.getMessage()), ex);
 		}
-	}
-
-	private KnownNames names(@Nullable String given) {
-		return new KnownNames(Stream
-			.of(this.definitions.get().stream().map(LockDefinition::name), this.settings.overrides().keySet().stream(),
-					this.monitor.held().stream().map(LockMonitor.Held::name),
-					this.monitor.waiting().stream().map(LockMonitor.Waiting::name), Stream.ofNullable(given))
-			.flatMap((names) -> names));
+		catch (InvalidLockKeyException ex) {
+			throw invalid("Not a valid lock name", ex);
+		}
 	}
 
 	HolderDescriptor holder(String name, @Nullable String key, @Nullable String identity, boolean showKeys) {
-		LockKey lockKey = addressed(name, key, identity);
-		String shown = display(showKeys).identity(name, lockKey);
-		Optional<LockHolder> holder = this.monitor.findHolder(lockKey);
-		List<JobStatus> jobs = status(jobsNamed(name).stream().filter((job) -> job.key().equals(lockKey)).toList(),
-				(other) -> other.equals(lockKey) ? holder : this.monitor.findHolder(other));
-		boolean known = holder.isPresent() || this.store.traits().has(StoreFeature.HOLDER);
-		return new HolderDescriptor(name, shown, known ? holder.isPresent() : null,
-				holder.map((it) -> HolderDescriptor.Holder.of(it, it.others())).orElse(null),
-				jobs.isEmpty() ? null : jobs);
+		LockAddress address = new LockAddress(name, key, identity);
+		Listing exact = find(address, (lock) -> true);
+		boolean lists = address.isNameOnly() && mayHaveMoreHolders(name, exact);
+		Listing found = lists ? this.finder.held(name, Objects.requireNonNullElse(this.instance, "unnamed"))
+			.and(exact)
+			.heldOldestFirst()
+			.first(DEFAULT_LIMIT) : exact;
+		StoredLock first = found.locks().isEmpty() ? null : found.locks().get(0);
+		LockKey lockKey = (first != null) ? first.key() : address.keys(this.finder).get(0);
+		List<JobStatus> jobs = status(
+				jobsNamed(name).stream().filter((job) -> address.isNameOnly() || job.key().equals(lockKey)).toList(),
+				this.monitor::findHolder);
+		boolean known = first != null || (this.store.traits().has(StoreFeature.HOLDER) && !found.truncated());
+		return new HolderDescriptor(name, shown(address, lockKey, showKeys), known ? first != null : null,
+				(first != null) ? HolderDescriptor.Holder.firstOf(first) : null, jobs.isEmpty() ? null : jobs,
+				lists ? describe(found.locks(), /* state= */ null, /* sorted= */ false, this.finder.names(name),
+						display(showKeys)) : null,
+				found.truncated() ? true : null);
 	}
 
-	/** A job without a declared name is listed under a shorter name than its key. */
-	private LockKey addressed(String name, @Nullable String key, @Nullable String identity) {
-		List<Job> jobs = (key == null && identity == null) ? jobsNamed(name) : List.of();
-		return jobs.isEmpty() ? lockKey(name, key, identity) : jobs.get(0).key();
+	/** A listing is expensive, and a job or a leader needs none. */
+	private boolean mayHaveMoreHolders(String name, Listing exact) {
+		int holders = exact.locks().stream().mapToInt((lock) -> 1 + lock.holders().get(0).others()).sum();
+		return hasKeys(name) || holders > 1 || (holders == 0 && this.finder.declared(name).isEmpty());
 	}
 
 	private static LockKeyDisplay display(boolean showKeys) {
 		return (showKeys) ? LockKeyDisplay.PLAIN : LockKeyDisplay.FINGERPRINT;
 	}
 
-	private static LockKey lockKey(String name, @Nullable String key, @Nullable String identity) {
-		if (key != null && identity != null) {
-			throw invalid("Specify either 'key' or 'identity', not both", null);
-		}
-		try {
-			if (identity != null) {
-				return LockKey.parse(identity);
-			}
-			return (key != null) ? LockKey.of(name, key) : LockKey.of(name);
-		}
-		catch (InvalidLockKeyException ex) {
-			throw invalid("Not a valid lock identity", ex);
-		}
-	}
-
-	private static InvalidEndpointRequestException invalid(String reason, @Nullable Throwable cause) {
+	static InvalidEndpointRequestException invalid(String reason, @Nullable Throwable cause) {
 		return new InvalidEndpointRequestException(reason, reason, cause);
 	}
 

@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.annotation.LockMode;
@@ -55,11 +56,13 @@ final class DeclaredLockParser {
 		}
 		String label = (name != null) ? name : declaration.label();
 		int maxHolders = maxHolders(lock, declaration);
-		LockDefinition definition = new LockDefinition(label, declaration.location(), lock.key(),
-				this.text.options(lock, declaration),
-				new LockDefinition.Behavior(maxHolders, lock.fair(), lock.whenBusy().name()));
-		return new DeclaredLock(declaration, definition, name != null, maxHolders, lock.fair(),
-				keys(name, lock, declaration), lock.inTransaction());
+		LockOptions options = this.text.options(lock, declaration);
+		LockKeys keys = keys(name, lock, declaration);
+		LockDefinition definition = new LockDefinition(label, declaration.location(), lock.key(), options,
+				new LockDefinition.Behavior(maxHolders, lock.fair(), lock.whenBusy().name()),
+				(name != null) ? LockKey.of(name) : keys.constantKey().orElse(null));
+		return new DeclaredLock(declaration, definition, name != null, maxHolders, lock.fair(), keys,
+				lock.inTransaction());
 	}
 
 	private static int maxHolders(DistributedLock lock, DeclarationSite declaration) {

@@ -95,7 +95,7 @@ class LocksEndpointWebIntegrationTests {
 				 "definitions": [{"name": "orders", "location": "OrderService.pay", "key": "#id",
 				   "mode": "permits=3", "fair": false,
 				   "whenBusy": "SKIP",
-				   "options": {"waitTime": "PT2S", "leaseTime": "PT20S", "renew": true, "maxHold": "PT0S",
+				   "options": {"waitTime": "PT2S", "leaseTime": "PT20S", "renew": true, "maxHold": "PT0S", "warnAfter": "PT5M",
 				     "maxKeys": 100},
 				   "configured": {"waitTime": "PT2S"}, "declared": {"waitTime": "PT1S", "leaseTime": "PT20S"}}],
 				 "held": [{"name": "orders", "key": "%1$s", "token": 7, "state": "HELD", "thread": "http-1",

@@ -30,11 +30,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lists locks for operators. Redis has no index of locks, so the whole database is
  * scanned for their names, in small steps. Each lock is then read by a script on its
- * master, and all these scripts are sent together.
+ * master, and these scripts are sent in batches.
  */
 final class LockListing {
 
 	private static final int PARTS_OF_HOLDER = 6;
+
+	/** Acquisitions and renewals use the same connection, and wait behind a batch. */
+	private static final int BATCH = 1000;
 
 	private final RedisKeys keys;
 
@@ -66,7 +69,7 @@ final class LockListing {
 
 	/** Describes locks until enough have been found that have a holder or a waiter. */
 	private CompletionStage<List<StoredLock>> describe(List<LockKey> keys, List<StoredLock> before, int limit) {
-		int next = Math.min(keys.size(), limit - before.size());
+		int next = Math.min(Math.min(keys.size(), BATCH), limit - before.size());
 		if (next == 0) {
 			return CompletableFuture.completedStage(before);
 		}
