@@ -31,14 +31,21 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.ScheduledLock;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.assertj.core.api.SoftAssertions;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -158,15 +165,41 @@ class LivePageIntegrationTests {
 	}
 
 	@Test
-	void lockOfUnknownNameIsRevokedByItsKey() {
+	void lockOfUnknownNameIsRevokedByItsFingerprint() {
 		try (ConfigurableApplicationContext context = start()) {
 			browser.show(context);
 			String sent = browser.evaluate("{ const lane = laneOf(null, 'sha256/01234567'), real = fetch; let path; "
 					+ "lane.holders = [{ token: '7' }]; const form = revocation(lane).querySelector('form'); "
-					+ "const [key, token] = form.querySelectorAll('input'); key.value = '42'; token.value = '7'; "
+					+ "form.querySelector('input').value = '7'; "
 					+ "fetch = (to) => { path = to; return Promise.reject(); }; "
 					+ "form.dispatchEvent(new Event('submit', { cancelable: true })); fetch = real; path }");
-			assertThat(sent).containsPattern("locks/[^/?]+\\?identity=42&token=7");
+			assertThat(sent).containsPattern("locks/[^/?]+\\?identity=sha256%2F01234567&token=7");
+		}
+	}
+
+	@Test
+	void longHoldOfAnotherInstanceIsShownAmongThousandsOfLocks() {
+		AtomicLong skipped = new AtomicLong();
+		LockStore store = new InMemoryLockStore(() -> System.nanoTime() + skipped.get());
+		Consumer<LockKey> hold = (key) -> store
+			.acquire(new AcquireCommand(key, key.value(), "shop-2", Duration.ofHours(1), false));
+		hold.accept(LockKey.of("orders", "alice"));
+		skipped.set(Duration.ofMinutes(20).toNanos());
+		IntStream.range(0, 5000).forEach((order) -> hold.accept(LockKey.of("orders", order)));
+		hold.accept(LockKey.of("stock", "grinder"));
+		try (ConfigurableApplicationContext context = application()
+			.initializers((it) -> it.getBeanFactory().registerSingleton("store", store))
+			.run()) {
+			browser.show(context);
+			String lanes = "document.getElementById('lanes').innerText";
+			browser.await(lanes, "8314733eheld for 2");
+			String find = "byId('query').value = '%s'; byId('search').requestSubmit()";
+			browser.evaluate(find.formatted("stock"));
+			browser.await(lanes, "stock");
+			assertThat(browser.evaluate(lanes)).doesNotContain("8314733e");
+			browser.evaluate(find.formatted("orders:sha256/8314733e"));
+			browser.await(lanes, "8314733e");
+			assertThat(browser.evaluate("document.body.innerHTML")).doesNotContain("alice", "grinder");
 		}
 	}
 
@@ -178,7 +211,7 @@ class LivePageIntegrationTests {
 			browser.show(context);
 			context.getBean(LockRegistry.class).acquire(LockRequest.of("orders", "alice")).close();
 			browser.await("String(document.querySelectorAll('.name').length)", "\"1\"");
-			browser.evaluate("document.getElementById('pause').focus()");
+			browser.evaluate("document.querySelector('#search button').focus()");
 			browser.press("Tab", 9, "");
 			assertThat(browser.evaluate("document.activeElement.innerText")).contains("orders");
 			browser.press("Enter", 13, "\\r");
