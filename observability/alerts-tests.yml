@@ -8,22 +8,22 @@ tests:
     input_series:
       - series: distributed_lock_lost_total{job="shop", instance="a", lock_name="stock", reason="expired"}
         values: 0x9 1x10
-      - series: distributed_lock_acquire_seconds_count{job="shop", instance="a", lock_name="stock", outcome="error"}
+      - series: distributed_lock_attempts_total{job="shop", instance="a", lock_name="stock", outcome="error"}
         values: 0+1x20
       # A lock that is used every six minutes.
-      - series: distributed_lock_acquire_seconds_count{job="shop", instance="a", lock_name="refund", outcome="error"}
+      - series: distributed_lock_attempts_total{job="shop", instance="a", lock_name="refund", outcome="error"}
         values: 0x2 1x12 2x6
       - series: distributed_lock_renewals_total{job="shop", instance="a", lock_name="stock", outcome="failure"}
         values: 0+1x20
-      - series: distributed_lock_acquire_seconds_count{job="shop", instance="a", lock_name="order", outcome="acquired"}
+      - series: distributed_lock_attempts_total{job="shop", instance="a", lock_name="order", outcome="acquired"}
         values: 0+90x20
-      - series: distributed_lock_acquire_seconds_count{job="shop", instance="a", lock_name="order", outcome="timeout"}
+      - series: distributed_lock_attempts_total{job="shop", instance="a", lock_name="order", outcome="timeout"}
         values: 0+10x20
       - series: distributed_lock_waiting{job="shop", instance="a", lock_name="order"}
         values: 15x20
       - series: distributed_lock_waiting{job="shop", instance="b", lock_name="order"}
         values: 10x20
-      - series: distributed_lock_hold_seconds_count{job="shop", instance="a", lock_name="stock", outcome="unconfirmed"}
+      - series: distributed_lock_releases_unconfirmed_total{job="shop", instance="a", lock_name="stock"}
         values: 0x9 1x10
       - series: distributed_lock_deadlocks_total{job="shop", instance="a", lock_name="stock"}
         values: 0x9 1x10
@@ -57,6 +57,17 @@ tests:
           - { labels: '{alertname="DistributedLockDeadlock", lock_name="stock"}', value: 1 }
           - { labels: '{alertname="DistributedLockNoLeader", lock_name="feed"}', value: 1 }
 
+  - name: a lock that is named like the claim of a job is an ordinary lock
+    interval: 30s
+    input_series:
+      - series: distributed_lock_lost_total{job="shop", instance="a", lock_name="insurance.claim", reason="expired"}
+        values: 0x9 1x10
+    promql_expr_test:
+      - expr: count by (alertname, lock_name) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{alertname="DistributedLockLost", lock_name="insurance.claim"}', value: 1 }
+
   - name: ordinary use fires nothing
     interval: 30s
     input_series:
@@ -65,15 +76,15 @@ tests:
       - series: distributed_lock_lost_total{job="shop", instance="a", lock_name="stock", reason="shutdown"}
         values: 0+1x20
       # A scheduled job: one of two instances runs it, the other one does not wait.
-      - series: distributed_lock_acquire_seconds_count{job="shop", instance="a", lock_name="report", outcome="acquired"}
+      - series: distributed_lock_attempts_total{job="shop", instance="a", lock_name="report", outcome="acquired"}
         values: 0+1x20
-      - series: distributed_lock_acquire_seconds_count{job="shop", instance="b", lock_name="report", outcome="skipped"}
+      - series: distributed_lock_attempts_total{job="shop", instance="b", lock_name="report", outcome="skipped"}
         values: 0+1x20
       # All instances reclaim their locks after a failover.
       - series: distributed_lock_recoveries_total{job="shop", instance="a", outcome="complete"}
         values: 0x13 1x7
       # The store fails once.
-      - series: distributed_lock_acquire_seconds_count{job="shop", instance="a", lock_name="stock", outcome="error"}
+      - series: distributed_lock_attempts_total{job="shop", instance="a", lock_name="stock", outcome="error"}
         values: 0x13 1x7
       - series: distributed_lock_renewals_total{job="shop", instance="a", lock_name="stock", outcome="failure"}
         values: 0x13 1x7
@@ -96,12 +107,12 @@ tests:
     interval: 30s
     input_series:
       # A job runs just after each full ten minutes.
-      - series: distributed_lock_acquire_seconds_count{job="shop", instance="a", lock_name="rates", outcome="error"}
+      - series: distributed_lock_attempts_total{job="shop", instance="a", lock_name="rates", outcome="error"}
         values: 0 1x19 2x19 3x19 4x10
       # Another one is tried three times, and then runs.
-      - series: distributed_lock_acquire_seconds_count{job="shop", instance="a", lock_name="report", outcome="error"}
+      - series: distributed_lock_attempts_total{job="shop", instance="a", lock_name="report", outcome="error"}
         values: 0x40 3x30
-      - series: distributed_lock_acquire_seconds_count{job="shop", instance="a", lock_name="report", outcome="acquired"}
+      - series: distributed_lock_attempts_total{job="shop", instance="a", lock_name="report", outcome="acquired"}
         values: 0x40 1x30
     promql_expr_test:
       - expr: count by (alertname, lock_name) (ALERTS{alertstate="firing"})

@@ -4,8 +4,7 @@ groups:
   - name: distributed-locks
     rules:
       - alert: DistributedLockLost
-        # The claim of a job protects no work.
-        expr: sum by (namespace, job, lock_name, reason) (increase(distributed_lock_lost_total{reason!="shutdown", lock_name!~".+[.]claim"}[10m])) > 0
+        expr: sum by (namespace, job, lock_name, reason) (increase(distributed_lock_lost_total{reason!="shutdown"}[10m])) > 0
         labels: { severity: critical }
         annotations:
           summary: "Lock {{ $labels.lock_name }} of {{ $labels.job }} was lost while it was held ({{ $labels.reason }})"
@@ -14,8 +13,8 @@ groups:
       - alert: DistributedLockStoreFails
         # Longer than the range, so that a single failure does not fire the alert. Neither does one disconnected instance out of many.
         expr: |
-          sum by (namespace, job, lock_name) (rate(distributed_lock_acquire_seconds_count{outcome="error"}[4m]))
-            / sum by (namespace, job, lock_name) (rate(distributed_lock_acquire_seconds_count[4m])) > 0.1
+          sum by (namespace, job, lock_name) (rate(distributed_lock_attempts_total{outcome="error"}[4m]))
+            / sum by (namespace, job, lock_name) (rate(distributed_lock_attempts_total[4m])) > 0.1
         for: 5m
         labels: { severity: critical }
         annotations:
@@ -25,9 +24,9 @@ groups:
       # The same for locks that are used every few minutes. A single outage of the store counts once, regardless of the number of retries.
       - alert: DistributedLockSeldomCallsFail
         expr: |
-          count_over_time((sum by (namespace, job, lock_name) (increase(distributed_lock_acquire_seconds_count{outcome="error"}[4m])) > 0)[30m:1m]) >= 6
-            and sum by (namespace, job, lock_name) (increase(distributed_lock_acquire_seconds_count{outcome="error"}[30m]))
-              / sum by (namespace, job, lock_name) (increase(distributed_lock_acquire_seconds_count[30m])) > 0.5
+          count_over_time((sum by (namespace, job, lock_name) (increase(distributed_lock_attempts_total{outcome="error"}[4m])) > 0)[30m:1m]) >= 6
+            and sum by (namespace, job, lock_name) (increase(distributed_lock_attempts_total{outcome="error"}[30m]))
+              / sum by (namespace, job, lock_name) (increase(distributed_lock_attempts_total[30m])) > 0.5
         labels: { severity: critical }
         annotations:
           summary: "Most calls for the rarely used lock {{ $labels.lock_name }} of {{ $labels.job }} are failing: the store is failing"
@@ -50,8 +49,8 @@ groups:
 
       - alert: DistributedLockTimeouts
         expr: |
-          sum by (namespace, job, lock_name) (rate(distributed_lock_acquire_seconds_count{outcome="timeout"}[5m]))
-            / sum by (namespace, job, lock_name) (rate(distributed_lock_acquire_seconds_count[5m])) > 0.05
+          sum by (namespace, job, lock_name) (rate(distributed_lock_attempts_total{outcome="timeout"}[5m]))
+            / sum by (namespace, job, lock_name) (rate(distributed_lock_attempts_total[5m])) > 0.05
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -70,7 +69,7 @@ groups:
           runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#many-callers-are-waiting
 
       - alert: DistributedLockReleasesUnconfirmed
-        expr: sum by (namespace, job, lock_name) (increase(distributed_lock_hold_seconds_count{outcome="unconfirmed"}[10m])) > 0
+        expr: sum by (namespace, job, lock_name) (increase(distributed_lock_releases_unconfirmed_total[10m])) > 0
         labels: { severity: warning }
         annotations:
           summary: "Releases of lock {{ $labels.lock_name }} of {{ $labels.job }} are not confirmed: other callers may have to wait for its lease to expire"

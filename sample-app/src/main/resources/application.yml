@@ -89,8 +89,9 @@ management:
   metrics:
     distribution:
       # For the percentiles of the dashboard: how long callers wait for locks, and how long they hold them.
-      percentiles-histogram:
-        distributed.lock: true
+      slo:
+        distributed.lock.acquire: 250us,500us,1ms,2ms,5ms,10ms,20ms,50ms,100ms,200ms,500ms,1s,2s,3s,5s,10s,20s,30s,1m
+        distributed.lock.hold: 1ms,2ms,5ms,10ms,20ms,50ms,100ms,200ms,500ms,1s,2s,5s,10s,20s,30s,1m,2m,5m,10m,30m,1h,2h
 
 info:
   shop:

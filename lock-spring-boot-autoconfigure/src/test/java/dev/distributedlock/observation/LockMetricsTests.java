@@ -28,9 +28,11 @@ import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockDeadlockException;
 import dev.distributedlock.LockInterruptedException;
+import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener.Outcome;
 import dev.distributedlock.LockLostEvent;
+import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.LockStoreException;
@@ -71,10 +73,11 @@ class LockMetricsTests {
 		this.declared.addAll(List.of("orders", "stock"));
 		this.metrics.bindTo(this.registry);
 		for (String name : this.declared) {
-			assertThat(series(name)).containsExactlyInAnyOrder("acquire acquired", "acquire timeout", "acquire skipped",
-					"acquire rejected", "acquire interrupted", "acquire error", "acquire shutdown", "hold released",
-					"hold lost", "hold unconfirmed", "active", "waiting", "lost expired", "lost not_held",
-					"lost revoked", "lost shutdown", "renewals success", "renewals failure", "deadlocks");
+			assertThat(series(name)).containsExactlyInAnyOrder("attempts acquired", "attempts timeout",
+					"attempts skipped", "attempts rejected", "attempts interrupted", "attempts error",
+					"attempts shutdown", "acquire", "hold", "releases.unconfirmed", "active", "waiting", "lost expired",
+					"lost not_held", "lost revoked", "lost shutdown", "renewals success", "renewals failure",
+					"deadlocks");
 		}
 		assertThat(this.registry.getMeters()).allSatisfy((meter) -> {
 			assertThat(meter.measure()).allSatisfy((measured) -> assertThat(measured.getValue()).isZero());
@@ -87,29 +90,65 @@ class LockMetricsTests {
 		this.metrics.bindTo(this.registry);
 		this.metrics.acquired(this.lease, SECOND);
 		assertThat(gauge("active")).isEqualTo(1);
-		assertThat(seconds("acquire", "acquired")).isEqualTo(1);
+		assertThat(seconds("acquire")).isEqualTo(1);
 		this.metrics.ended(this.lease, SECOND.multipliedBy(3), Outcome.RELEASED);
 		assertThat(gauge("active")).isZero();
-		assertThat(seconds("hold", "released")).isEqualTo(3);
+		assertThat(seconds("hold")).isEqualTo(3);
 		this.metrics.acquired(this.lease, SECOND);
 		this.metrics.ended(this.lease, SECOND.multipliedBy(5), Outcome.LOST);
-		assertThat(seconds("hold", "lost")).isEqualTo(5);
-		assertThat(seconds("hold", "released")).isEqualTo(3);
+		assertThat(seconds("hold")).isEqualTo(8);
+		assertThat(count("releases.unconfirmed")).isZero();
+		this.metrics.acquired(this.lease, SECOND);
+		this.metrics.ended(this.lease, SECOND, Outcome.UNCONFIRMED);
+		assertThat(count("releases.unconfirmed")).isOne();
+		assertThat(count("attempts", "outcome", "acquired")).isEqualTo(3);
 	}
 
 	@Test
-	void failureIsTimedByItsKind() {
+	void failureIsCountedByItsKind() {
 		this.metrics.bindTo(this.registry);
 		fail(new LockBusyException("busy"), 1);
 		fail(new LockInterruptedException("interrupted"), 2);
 		fail(new LockStoreException("gone", null, true), 4);
 		fail(new LockDeadlockException("circle"), 8);
 		fail(new LockShutdownException("closed"), 16);
-		assertThat(seconds("acquire", "timeout")).isEqualTo(1);
-		assertThat(seconds("acquire", "interrupted")).isEqualTo(2);
-		assertThat(seconds("acquire", "error")).isEqualTo(12);
-		assertThat(seconds("acquire", "shutdown")).isEqualTo(16);
-		assertThat(seconds("acquire", "acquired")).isZero();
+		assertThat(count("attempts", "outcome", "timeout")).isEqualTo(1);
+		assertThat(count("attempts", "outcome", "interrupted")).isEqualTo(2);
+		assertThat(count("attempts", "outcome", "error")).isEqualTo(12);
+		assertThat(count("attempts", "outcome", "shutdown")).isEqualTo(16);
+		assertThat(seconds("acquire")).isZero();
+	}
+
+	@Test
+	void claimHasNoSeriesButItsStoreFailuresCountForItsJob() {
+		this.metrics.bindTo(this.registry);
+		LockKey key = LockKey.of("orders", "@ScheduledLock", "standby");
+		LockRequest request = new LockRequest("orders.claim", key, LockOptions.NONE).waitTime(Duration.ZERO);
+		LockLease claim = new FixedLease("orders.claim", key, 1);
+		this.metrics.waitStarted(request);
+		this.metrics.waitEnded(request);
+		this.metrics.notAcquired(request, new LockBusyException("busy"), SECOND);
+		this.metrics.notAcquired(request, new LockStoreException("gone", null, true), SECOND);
+		this.metrics.acquired(claim, SECOND);
+		this.metrics.renewed(claim);
+		this.metrics.renewalFailed(claim, new IllegalStateException());
+		this.metrics.lost(new LockLostEvent("orders.claim", key, 1, LockLostEvent.Reason.EXPIRED));
+		this.metrics.ended(claim, SECOND, Outcome.UNCONFIRMED);
+		assertThat(series("orders.claim")).isEmpty();
+		assertThat(List.of(count("attempts", "outcome", "skipped"), count("attempts", "outcome", "error"),
+				count("renewals", "outcome", "failure"), count("releases.unconfirmed")))
+			.containsOnly(1.0);
+		assertThat(List.of(count("attempts", "outcome", "acquired"), count("lost", "reason", "expired"),
+				seconds("acquire"), seconds("hold"), gauge("active"), gauge("waiting")))
+			.containsOnly(0.0);
+	}
+
+	@Test
+	void lockWithOnlyTheNameOrOnlyTheKeyOfAClaimKeepsItsSeries() {
+		this.metrics.bindTo(this.registry);
+		this.metrics.acquired(FixedLease.of("orders.claim", 42, 1), SECOND);
+		this.metrics.acquired(new FixedLease("orders", LockKey.of("orders", "@ScheduledLock", 42), 1), SECOND);
+		assertThat(this.registry.get("distributed.lock.active").gauges()).hasSize(2).allMatch((it) -> it.value() == 1);
 	}
 
 	@Test
@@ -173,7 +212,7 @@ class LockMetricsTests {
 		this.metrics.acquired(this.lease, SECOND);
 		this.metrics.bindTo(this.registry);
 		this.metrics.acquired(this.lease, SECOND);
-		assertThat(seconds("acquire", "acquired")).isEqualTo(2);
+		assertThat(seconds("acquire")).isEqualTo(2);
 	}
 
 	@Test
@@ -183,7 +222,7 @@ class LockMetricsTests {
 		this.metrics.acquired(this.lease, SECOND);
 		this.metrics.bindTo(second);
 		this.metrics.acquired(this.lease, SECOND);
-		assertThat(seconds("acquire", "acquired")).isEqualTo(2);
+		assertThat(seconds("acquire")).isEqualTo(2);
 		assertThat(second.get("distributed.lock.active").gauge().value()).isEqualTo(2);
 	}
 
@@ -241,8 +280,10 @@ class LockMetricsTests {
 			.allSatisfy((meter) -> assertThat(meter.getId().toString()).contains("orders").doesNotContain("alice"));
 	}
 
-	private void fail(DistributedLockException failure, long seconds) {
-		this.metrics.notAcquired(this.orders, failure, Duration.ofSeconds(seconds));
+	private void fail(DistributedLockException failure, int times) {
+		for (int i = 0; i < times; i++) {
+			this.metrics.notAcquired(this.orders, failure, SECOND);
+		}
 	}
 
 	private List<String> series(String name) {
@@ -262,15 +303,15 @@ class LockMetricsTests {
 		return this.registry.get("distributed.lock." + name).tag("lock.name", "orders").gauge().value();
 	}
 
-	private double seconds(String name, String outcome) {
+	private double seconds(String name) {
 		return this.registry.get("distributed.lock." + name)
-			.tags("lock.name", "orders", "outcome", outcome)
+			.tags("lock.name", "orders")
 			.timer()
 			.totalTime(TimeUnit.SECONDS);
 	}
 
-	private double count(String name, String tag, String value) {
-		return this.registry.get("distributed.lock." + name).tags("lock.name", "orders", tag, value).counter().count();
+	private double count(String name, String... tags) {
+		return this.registry.get("distributed.lock." + name).tags("lock.name", "orders").tags(tags).counter().count();
 	}
 
 }

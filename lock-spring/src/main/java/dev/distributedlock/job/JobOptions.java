@@ -81,7 +81,7 @@ final class JobOptions {
 		return Schedule.shorter(ordinaryLease(), Objects.requireNonNullElse(explicit().leaseTime(), ordinaryLease()));
 	}
 
-	/** Returns the request for a claim, whose name keeps it out of the lock's meters. */
+	/** Returns the request for a claim, whose name distinguishes it from the lock. */
 	LockRequest claim(LockKey key) {
 		return new LockRequest(claimName(), key, explicit()).leaseTime(claimLease())
 			.holdAtLeast(Duration.ZERO)
@@ -116,7 +116,7 @@ final class JobOptions {
 	}
 
 	private String claimName() {
-		return this.declared.name() + ".claim";
+		return this.declared.name() + Job.CLAIM_SUFFIX;
 	}
 
 	private LockOptions explicit() {

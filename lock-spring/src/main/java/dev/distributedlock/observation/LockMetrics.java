@@ -25,10 +25,12 @@ import java.util.function.Supplier;
 
 import dev.distributedlock.Deadlock;
 import dev.distributedlock.DistributedLockException;
+import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
 import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.job.Job;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -51,15 +53,25 @@ import org.springframework.context.event.ContextRefreshedEvent;
  * <th>tag in addition to {@code lock.name} and {@code lock.store}</th>
  * </tr>
  * <tr>
- * <td>{@code distributed.lock.acquire}</td>
- * <td>timer: from the call to its outcome</td>
+ * <td>{@code distributed.lock.attempts}</td>
+ * <td>counter</td>
  * <td>{@code outcome} = acquired, timeout, skipped, rejected, interrupted, error,
  * shutdown</td>
  * </tr>
  * <tr>
+ * <td>{@code distributed.lock.acquire}</td>
+ * <td>timer: from the call to the grant</td>
+ * <td></td>
+ * </tr>
+ * <tr>
  * <td>{@code distributed.lock.hold}</td>
  * <td>timer: from the grant to its end</td>
- * <td>{@code outcome} = released, lost, unconfirmed</td>
+ * <td></td>
+ * </tr>
+ * <tr>
+ * <td>{@code distributed.lock.releases.unconfirmed}</td>
+ * <td>counter</td>
+ * <td></td>
  * </tr>
  * <tr>
  * <td>{@code distributed.lock.active}</td>
@@ -96,6 +108,11 @@ import org.springframework.context.event.ContextRefreshedEvent;
  * All series of a name are registered together, starting at zero: for declared names at
  * startup, for other names on their first event. At most {@value #MAX_NAMES} names have
  * their own series; further names share the series of {@value #OVERFLOW_NAME}.
+ * <p>
+ * The claims of a job have no series. Their unsuccessful attempts, renewals and
+ * unconfirmed releases are counted for the job, so that the alerts detect a failing
+ * store. A claim protects no work, so it does not count as waiting, acquired, held or
+ * lost.
  */
 public final class LockMetrics implements LockListener, MeterBinder, ApplicationListener<ContextRefreshedEvent> {
 
@@ -143,44 +160,55 @@ public final class LockMetrics implements LockListener, MeterBinder, Application
 
 	@Override
 	public void waitStarted(LockRequest request) {
-		of(request.name()).waiting().increment();
+		if (!isClaim(request.name(), request.key())) {
+			of(request.name()).waiting().increment();
+		}
 	}
 
 	@Override
 	public void waitEnded(LockRequest request) {
-		of(request.name()).waiting().decrement();
+		if (!isClaim(request.name(), request.key())) {
+			of(request.name()).waiting().decrement();
+		}
 	}
 
 	@Override
 	public void acquired(LockLease lease, Duration waited) {
-		MeterSeries series = of(lease.name());
-		series.active().increment();
-		series.acquire(AcquireOutcome.ACQUIRED, waited);
+		if (!isClaim(lease.name(), lease.key())) {
+			MeterSeries series = of(lease.name());
+			series.active().increment();
+			series.acquired(waited);
+		}
 	}
 
 	@Override
 	public void notAcquired(LockRequest request, DistributedLockException failure, Duration waited) {
-		of(request.name()).acquire(AcquireOutcome.of(request, failure), waited);
+		// Busy claims count too. The alerts divide errors by attempts, and would
+		// otherwise
+		// overlook the healthy instances that did not get the run.
+		ofLockOrJob(request.name(), request.key()).attempt(AcquireOutcome.of(request, failure));
 	}
 
 	@Override
 	public void renewed(LockLease lease) {
-		of(lease.name()).renewal(true);
+		ofLockOrJob(lease.name(), lease.key()).renewal(true);
 	}
 
 	@Override
 	public void renewalFailed(LockLease lease, Throwable failure) {
-		of(lease.name()).renewal(false);
+		ofLockOrJob(lease.name(), lease.key()).renewal(false);
 	}
 
 	@Override
 	public void lost(LockLostEvent event) {
-		of(event.name()).lost(event.reason());
+		if (!isClaim(event.name(), event.key())) {
+			of(event.name()).lost(event.reason());
+		}
 	}
 
 	@Override
 	public void deadlocked(LockRequest request) {
-		of(request.name()).deadlocked();
+		ofLockOrJob(request.name(), request.key()).deadlocked();
 	}
 
 	@Override
@@ -203,9 +231,23 @@ public final class LockMetrics implements LockListener, MeterBinder, Application
 
 	@Override
 	public void ended(LockLease lease, Duration held, Outcome outcome) {
-		MeterSeries series = of(lease.name());
-		series.active().decrement();
-		series.hold(outcome, held);
+		MeterSeries series = ofLockOrJob(lease.name(), lease.key());
+		if (!isClaim(lease.name(), lease.key())) {
+			series.active().decrement();
+			series.hold(held);
+		}
+		if (outcome == Outcome.UNCONFIRMED) {
+			series.releaseUnconfirmed();
+		}
+	}
+
+	/** An application's own lock may have either such a name or such a key. */
+	private static boolean isClaim(String name, LockKey key) {
+		return name.endsWith(Job.CLAIM_SUFFIX) && Job.isClaim(key);
+	}
+
+	private MeterSeries ofLockOrJob(String name, LockKey key) {
+		return of(isClaim(name, key) ? name.substring(0, name.length() - Job.CLAIM_SUFFIX.length()) : name);
 	}
 
 	private MeterSeries of(String name) {

@@ -23,7 +23,6 @@ import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 
-import dev.distributedlock.LockListener;
 import dev.distributedlock.LockLostEvent;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -32,14 +31,20 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 
 /**
- * All meters of one lock name. They are registered on creation, so that a dashboard shows
- * zeros instead of gaps. Recording allocates nothing.
+ * All meters of one lock name. They are registered on creation, because an alert misses
+ * the event with which a series first appears. Outcomes are tags of counters only: a
+ * timer costs three series for each tag value, and one more for each bucket. Recording
+ * allocates nothing.
  */
 final class MeterSeries {
 
-	private final Map<AcquireOutcome, Timer> acquire;
+	private final Map<AcquireOutcome, Counter> attempts;
 
-	private final Map<LockListener.Outcome, Timer> hold;
+	private final Timer acquire;
+
+	private final Timer hold;
+
+	private final Counter unconfirmed;
 
 	private final Map<LockLostEvent.Reason, Counter> lost;
 
@@ -55,16 +60,23 @@ final class MeterSeries {
 
 	MeterSeries(MeterRegistry registry, String name, String store) {
 		Tags tags = Tags.of("lock.name", name, "lock.store", store);
-		this.acquire = each(AcquireOutcome.class,
-				(outcome) -> Timer.builder("distributed.lock.acquire")
-					.description("Time spent trying to acquire a lock")
+		this.attempts = each(AcquireOutcome.class,
+				(outcome) -> Counter.builder("distributed.lock.attempts")
+					.description("Attempts to acquire a lock")
 					.tags(tags.and("outcome", lowerCase(outcome)))
 					.register(registry));
-		this.hold = each(LockListener.Outcome.class,
-				(outcome) -> Timer.builder("distributed.lock.hold")
-					.description("Time for which a lock was held")
-					.tags(tags.and("outcome", lowerCase(outcome)))
-					.register(registry));
+		this.acquire = Timer.builder("distributed.lock.acquire")
+			.description("Time until a lock was acquired")
+			.tags(tags)
+			.register(registry);
+		this.hold = Timer.builder("distributed.lock.hold")
+			.description("Time for which a lock was held")
+			.tags(tags)
+			.register(registry);
+		this.unconfirmed = Counter.builder("distributed.lock.releases.unconfirmed")
+			.description("Releases that the store did not confirm")
+			.tags(tags)
+			.register(registry);
 		this.lost = each(LockLostEvent.Reason.class,
 				(reason) -> Counter.builder("distributed.lock.lost")
 					.description("Locks lost while they were held")
@@ -88,12 +100,21 @@ final class MeterSeries {
 		return this.waiting;
 	}
 
-	void acquire(AcquireOutcome outcome, Duration waited) {
-		of(this.acquire, outcome).record(waited);
+	void attempt(AcquireOutcome outcome) {
+		of(this.attempts, outcome).increment();
 	}
 
-	void hold(LockListener.Outcome outcome, Duration held) {
-		of(this.hold, outcome).record(held);
+	void acquired(Duration waited) {
+		attempt(AcquireOutcome.ACQUIRED);
+		this.acquire.record(waited);
+	}
+
+	void hold(Duration held) {
+		this.hold.record(held);
+	}
+
+	void releaseUnconfirmed() {
+		this.unconfirmed.increment();
 	}
 
 	void lost(LockLostEvent.Reason reason) {

@@ -130,9 +130,10 @@ class JobVisibilityTests {
 				one.getBean(Jobs.class).poll();
 			}
 			assertThat(count(two, "Jobs.poll", "skipped")).isEqualTo(6);
-			assertThat(
-					two.getBean(MeterRegistry.class).get("distributed.lock.acquire").tag("outcome", "timeout").timers())
-				.allMatch((timer) -> timer.count() == 0);
+			assertThat(two.getBean(MeterRegistry.class)
+				.get("distributed.lock.attempts")
+				.tag("outcome", "timeout")
+				.counters()).allMatch((counter) -> counter.count() == 0);
 			assertThat(output.getAll().lines().filter((line) -> line.contains("Skipped a run"))).hasSize(2);
 		});
 	}

@@ -64,9 +64,9 @@ class LockMetricsAutoConfigurationTests {
 				assertThat(context).hasSingleBean(LockMetrics.class).hasBean("dev.distributedlock.metrics");
 				MeterRegistry registry = context.getBean(MeterRegistry.class);
 				for (String name : List.of("orders", "stock")) {
-					assertThat(registry.get("distributed.lock.acquire")
+					assertThat(registry.get("distributed.lock.attempts")
 						.tags("lock.name", name, "lock.store", "fixed", "outcome", "timeout")
-						.timer()
+						.counter()
 						.count()).isZero();
 				}
 			});

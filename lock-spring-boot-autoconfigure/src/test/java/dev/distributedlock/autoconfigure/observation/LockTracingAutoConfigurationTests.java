@@ -320,8 +320,7 @@ class LockTracingAutoConfigurationTests {
 			inRequest(() -> orders.pay(KEY, () -> 0));
 			assertThat(ended()).isOne();
 			assertThat(this.meters.getMeters()).hasSize(withoutSpans);
-			assertThat(this.meters.get("distributed.lock.acquire").tag("outcome", "acquired").timer().count())
-				.isEqualTo(2);
+			assertThat(this.meters.get("distributed.lock.acquire").timer().count()).isEqualTo(2);
 		});
 	}
 
