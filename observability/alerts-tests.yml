@@ -119,3 +119,21 @@ tests:
         eval_time: 32m
         exp_samples:
           - { labels: '{alertname="DistributedLockSeldomCallsFail", lock_name="rates"}', value: 1 }
+
+  - name: a lock is stuck on one instance until it is revoked
+    interval: 1m
+    input_series:
+      - series: distributed_lock_overdue{job="shop", instance="a", lock_name="orders"}
+        values: 0x4 1x10 0x10
+      - series: distributed_lock_overdue{job="shop", instance="b", lock_name="orders"}
+        values: 0x30
+    alert_rule_test:
+      - { eval_time: 4m, alertname: DistributedLockStuck, exp_alerts: [] }
+      - eval_time: 5m
+        alertname: DistributedLockStuck
+        exp_alerts:
+          - exp_labels: { severity: warning, job: shop, instance: a, lock_name: orders }
+            exp_annotations:
+              summary: "Lock orders of shop has been held for too long: the log of a shows where"
+              runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#a-lock-is-stuck
+      - { eval_time: 17m, alertname: DistributedLockStuck, exp_alerts: [] }

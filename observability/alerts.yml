@@ -82,6 +82,16 @@ groups:
           summary: "Callers in {{ $labels.job }} are deadlocked; one of them is waiting for {{ $labels.lock_name }}"
           runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#deadlocks
 
+      # The threshold is the lock's warn-after. Jobs have their own alert.
+      - alert: DistributedLockStuck
+        expr: |
+          sum by (namespace, job, instance, lock_name) (distributed_lock_overdue) > 0
+            unless on (namespace, job, instance, lock_name) distributed_lock_job_running_seconds > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "Lock {{ $labels.lock_name }} of {{ $labels.job }} has been held for too long: the log of {{ $labels.instance }} shows where"
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#a-lock-is-stuck
+
       - alert: DistributedLockNoLeader
         expr: sum by (namespace, job, lock_name) (distributed_lock_leader) == 0
         for: 2m
@@ -148,3 +158,14 @@ groups:
         annotations:
           summary: "Job {{ $labels.job_name }} of {{ $labels.job }} did not run when it was due"
           runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#a-job-did-not-run
+
+      # A run that has lost its lock, by a revocation or at its max-hold, still blocks a scheduler thread.
+      - alert: DistributedLockJobStuck
+        expr: |
+          max by (namespace, job, instance, lock_name, job_name) (
+            (distributed_lock_job_running_seconds > 0 and on (namespace, job, instance, lock_name) distributed_lock_overdue > 0)
+              or (distributed_lock_job_running_seconds > 2 * 3600 unless on (namespace, job, instance, lock_name) distributed_lock_active > 0))
+        labels: { severity: warning }
+        annotations:
+          summary: "Job {{ $labels.job_name }} of {{ $labels.job }} has been running for too long: the log of {{ $labels.instance }} shows where"
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#a-job-is-stuck

@@ -485,3 +485,31 @@ tests:
         values: 1x60
     promql_expr_test:
       - { eval_time: 1h, expr: "count_over_time(ALERTS{alertstate='firing'}[1h])", exp_samples: [] }
+
+  - name: a run hangs, is revoked after three hours and ends after four, beside one that may take longer
+    interval: 1m
+    input_series:
+      - series: distributed_lock_job_running_seconds{job="shop", instance="a", lock_name="report", job_name="report"}
+        values: 1+60x239 0x20
+      - series: distributed_lock_overdue{job="shop", instance="a", lock_name="report"}
+        values: 0x119 1x59 0x80
+      - series: distributed_lock_active{job="shop", instance="a", lock_name="report"}
+        values: 1x179 0x80
+      - series: distributed_lock_job_running_seconds{job="shop", instance="a", lock_name="backup", job_name="backup"}
+        values: 1+60x260
+      - series: distributed_lock_overdue{job="shop", instance="a", lock_name="backup"}
+        values: 0x260
+      - series: distributed_lock_active{job="shop", instance="a", lock_name="backup"}
+        values: 1x260
+    alert_rule_test:
+      - { eval_time: 1h59m, alertname: DistributedLockJobStuck, exp_alerts: [] }
+      - eval_time: 2h
+        alertname: DistributedLockJobStuck
+        exp_alerts: &stuck
+          - exp_labels: { severity: warning, job: shop, instance: a, lock_name: report, job_name: report }
+            exp_annotations:
+              summary: "Job report of shop has been running for too long: the log of a shows where"
+              runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#a-job-is-stuck
+      - { eval_time: 2h30m, alertname: DistributedLockStuck, exp_alerts: [] }
+      - { eval_time: 3h30m, alertname: DistributedLockJobStuck, exp_alerts: *stuck }
+      - { eval_time: 4h1m, alertname: DistributedLockJobStuck, exp_alerts: [] }

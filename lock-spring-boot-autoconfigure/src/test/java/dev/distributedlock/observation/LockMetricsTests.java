@@ -75,9 +75,9 @@ class LockMetricsTests {
 		for (String name : this.declared) {
 			assertThat(series(name)).containsExactlyInAnyOrder("attempts acquired", "attempts timeout",
 					"attempts skipped", "attempts rejected", "attempts interrupted", "attempts error",
-					"attempts shutdown", "acquire", "hold", "releases.unconfirmed", "active", "waiting", "lost expired",
-					"lost not_held", "lost revoked", "lost shutdown", "renewals success", "renewals failure",
-					"deadlocks");
+					"attempts shutdown", "acquire", "hold", "releases.unconfirmed", "active", "overdue", "waiting",
+					"lost expired", "lost not_held", "lost revoked", "lost shutdown", "renewals success",
+					"renewals failure", "deadlocks");
 		}
 		assertThat(this.registry.getMeters()).allSatisfy((meter) -> {
 			assertThat(meter.measure()).allSatisfy((measured) -> assertThat(measured.getValue()).isZero());

@@ -17,6 +17,7 @@ package dev.distributedlock.observation;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,6 +30,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
 import dev.distributedlock.LockLostEvent;
+import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.job.Job;
 import io.micrometer.core.instrument.Counter;
@@ -76,6 +78,11 @@ import org.springframework.context.event.ContextRefreshedEvent;
  * <tr>
  * <td>{@code distributed.lock.active}</td>
  * <td>gauge: grants currently held</td>
+ * <td></td>
+ * </tr>
+ * <tr>
+ * <td>{@code distributed.lock.overdue}</td>
+ * <td>gauge: grants held for longer than their {@code warnAfter}</td>
  * <td></td>
  * </tr>
  * <tr>
@@ -136,6 +143,8 @@ public final class LockMetrics implements LockListener, MeterBinder, Application
 	/** Forwards the meters to each registry that Boot binds. */
 	private final CompositeMeterRegistry registries = new CompositeMeterRegistry();
 
+	private volatile Supplier<Map<String, Long>> overdue = Map::of;
+
 	/**
 	 * Creates meters that are not bound yet.
 	 * @param store provides the store name
@@ -144,6 +153,14 @@ public final class LockMetrics implements LockListener, MeterBinder, Application
 	public LockMetrics(Supplier<String> store, Supplier<? extends Collection<String>> declaredNames) {
 		this.store = Objects.requireNonNull(store, "'store' must not be null");
 		this.declaredNames = Objects.requireNonNull(declaredNames, "'declaredNames' must not be null");
+	}
+
+	/**
+	 * Sets the source of the overdue holds, which is created after its listeners.
+	 * @param monitor the registry
+	 */
+	public void setMonitor(LockMonitor monitor) {
+		this.overdue = monitor::overdue;
 	}
 
 	@Override
@@ -265,7 +282,16 @@ public final class LockMetrics implements LockListener, MeterBinder, Application
 							+ "logs and meters. Put the variable part in the key: LockRequest.of(\"orders\", id)",
 					MAX_NAMES);
 		}
-		return new MeterSeries(this.registries, name, this.store.get());
+		return new MeterSeries(this.registries, name, this.store.get(), () -> countOverdue(name));
+	}
+
+	private long countOverdue(String name) {
+		return this.overdue.get()
+			.entrySet()
+			.stream()
+			.filter((count) -> name.equals(this.series.containsKey(count.getKey()) ? count.getKey() : OVERFLOW_NAME))
+			.mapToLong(Map.Entry::getValue)
+			.sum();
 	}
 
 }

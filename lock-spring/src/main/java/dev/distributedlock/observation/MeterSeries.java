@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import dev.distributedlock.LockLostEvent;
 import io.micrometer.core.instrument.Counter;
@@ -58,7 +59,7 @@ final class MeterSeries {
 
 	private final LongAdder waiting = new LongAdder();
 
-	MeterSeries(MeterRegistry registry, String name, String store) {
+	MeterSeries(MeterRegistry registry, String name, String store, Supplier<Number> overdue) {
 		Tags tags = Tags.of("lock.name", name, "lock.store", store);
 		this.attempts = each(AcquireOutcome.class,
 				(outcome) -> Counter.builder("distributed.lock.attempts")
@@ -90,6 +91,10 @@ final class MeterSeries {
 			.register(registry);
 		gauge(registry, "distributed.lock.active", "Locks currently held", this.active, tags);
 		gauge(registry, "distributed.lock.waiting", "Acquisitions currently waiting", this.waiting, tags);
+		Gauge.builder("distributed.lock.overdue", overdue)
+			.description("Locks currently held for too long")
+			.tags(tags)
+			.register(registry);
 	}
 
 	LongAdder active() {

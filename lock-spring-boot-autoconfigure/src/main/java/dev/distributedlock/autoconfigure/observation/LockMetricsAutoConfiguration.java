@@ -18,6 +18,7 @@ package dev.distributedlock.autoconfigure.observation;
 import java.util.Set;
 import java.util.TreeSet;
 
+import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.definition.LockDefinition;
@@ -32,6 +33,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -71,6 +73,11 @@ public final class LockMetricsAutoConfiguration {
 			.forEach(names::add);
 		settings.ifAvailable((configured) -> names.addAll(configured.overrides().keySet()));
 		return names;
+	}
+
+	@Bean("dev.distributedlock.overdueMeters")
+	SmartInitializingSingleton distributedLockOverdueMeters(LockMetrics metrics, ObjectProvider<LockMonitor> monitor) {
+		return () -> monitor.ifUnique(metrics::setMonitor);
 	}
 
 	@Bean("dev.distributedlock.jobMeters")

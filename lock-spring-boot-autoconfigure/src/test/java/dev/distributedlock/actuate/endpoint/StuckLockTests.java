@@ -40,10 +40,16 @@ import dev.distributedlock.annotation.ScheduledLock;
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.autoconfigure.actuate.endpoint.LocksEndpointAutoConfiguration;
+import dev.distributedlock.autoconfigure.observation.LockMetricsAutoConfiguration;
+import dev.distributedlock.observation.LockMetrics;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.DelegatingLockStore;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.memory.InMemoryLockStore;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -208,6 +214,20 @@ class StuckLockTests {
 			assertThat(warnAfter.apply("orders")).isEqualTo(request);
 			assertThat(warnAfter.apply("Shop.report")).isEqualTo(job);
 		});
+	}
+
+	@Test
+	void gaugeCountsAnOverdueJobUntilItEnds() {
+		this.instance.withPropertyValues("distributed-lock.defaults.warn-after=1ms")
+			.withBean(SimpleMeterRegistry.class)
+			.withConfiguration(AutoConfigurations.of(LockMetricsAutoConfiguration.class))
+			.run((context) -> {
+				MeterRegistry meters = context.getBean(MeterRegistry.class);
+				context.getBean(LockMetrics.class).bindTo(meters);
+				Gauge overdue = meters.get("distributed.lock.overdue").tag("lock.name", "Shop.report").gauge();
+				context.getBean(Shop.class).report(() -> Awaitility.await().until(() -> overdue.value() == 1));
+				assertThat(overdue.value()).isZero();
+			});
 	}
 
 	private void withEndpoint(Consumer<LocksEndpoint> test) {

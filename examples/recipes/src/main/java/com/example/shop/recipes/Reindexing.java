@@ -19,7 +19,7 @@ public class Reindexing {
 	}
 
 	/** Resumes where the last run stopped, even if it ran on another instance. */
-	@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "reindexing")
+	@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "reindexing", warnAfter = "5h")
 	public boolean run() {
 		while (this.step.next()) {
 			LockContext.current().ensureValid();

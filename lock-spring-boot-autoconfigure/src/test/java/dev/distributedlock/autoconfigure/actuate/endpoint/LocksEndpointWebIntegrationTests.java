@@ -90,18 +90,20 @@ class LocksEndpointWebIntegrationTests {
 		HttpResponse<String> response = get("/actuator/locks");
 		assertThat(response.statusCode()).isEqualTo(200);
 		assertThat(response.body()).doesNotContain("alice");
-		assertThat(this.json.from(response.body())).isStrictlyEqualToJson("""
-				{"store": "fixed", "instance": "inventory-3",
-				 "definitions": [{"name": "orders", "location": "OrderService.pay", "key": "#id",
-				   "mode": "permits=3", "fair": false,
-				   "whenBusy": "SKIP",
-				   "options": {"waitTime": "PT2S", "leaseTime": "PT20S", "renew": true, "maxHold": "PT0S", "warnAfter": "PT5M",
-				     "maxKeys": 100},
-				   "configured": {"waitTime": "PT2S"}, "declared": {"waitTime": "PT1S", "leaseTime": "PT20S"}}],
-				 "held": [{"name": "orders", "key": "%1$s", "token": 7, "state": "HELD", "thread": "http-1",
-				   "heldFor": "PT12S", "remaining": "PT18.5S", "mode": "exclusive"}],
-				 "waiting": [{"name": "orders", "key": "%1$s", "thread": "http-2", "waitingFor": "PT0.25S"}]}
-				""".formatted(FINGERPRINT));
+		assertThat(this.json.from(response.body())).isStrictlyEqualToJson(
+				"""
+						{"store": "fixed", "instance": "inventory-3",
+						 "definitions": [{"name": "orders", "location": "OrderService.pay", "key": "#id",
+						   "mode": "permits=3", "fair": false,
+						   "whenBusy": "SKIP",
+						   "options": {"waitTime": "PT2S", "leaseTime": "PT20S", "renew": true, "maxHold": "PT0S", "warnAfter": "PT5M",
+						     "maxKeys": 100},
+						   "configured": {"waitTime": "PT2S"}, "declared": {"waitTime": "PT1S", "leaseTime": "PT20S"}}],
+						 "held": [{"name": "orders", "key": "%1$s", "token": 7, "state": "HELD", "thread": "http-1",
+						   "heldFor": "PT12S", "remaining": "PT18.5S", "mode": "exclusive"}],
+						 "waiting": [{"name": "orders", "key": "%1$s", "thread": "http-2", "waitingFor": "PT0.25S"}]}
+						"""
+					.formatted(FINGERPRINT));
 	}
 
 	@Test
