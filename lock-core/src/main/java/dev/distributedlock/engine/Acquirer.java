@@ -55,6 +55,8 @@ final class Acquirer implements LockBatches.Factory {
 
 	private final AdmissionControl admission;
 
+	private final WakeUpGate gate;
+
 	private final Timeline time;
 
 	private final long commandTimeout;
@@ -79,11 +81,12 @@ final class Acquirer implements LockBatches.Factory {
 
 	private final AdaptiveBatchSize batchSize = new AdaptiveBatchSize();
 
-	Acquirer(LockTable locks, AdmissionControl admission, Timeline time, long commandTimeout, StoreTraits traits,
-			Rejections rejections, EventDispatcher listeners, Executor callers, LockSettings settings,
-			DeadlockDetector deadlocks, Supplier<@Nullable HeldPool> pools) {
+	Acquirer(LockTable locks, AdmissionControl admission, WakeUpGate gate, Timeline time, long commandTimeout,
+			StoreTraits traits, Rejections rejections, EventDispatcher listeners, Executor callers,
+			LockSettings settings, DeadlockDetector deadlocks, Supplier<@Nullable HeldPool> pools) {
 		this.locks = locks;
 		this.admission = admission;
+		this.gate = gate;
 		this.time = time;
 		this.commandTimeout = commandTimeout;
 		this.traits = traits;
@@ -91,7 +94,7 @@ final class Acquirer implements LockBatches.Factory {
 		this.listeners = listeners;
 		this.callers = callers;
 		this.settings = settings;
-		this.clock = time::nanos;
+		this.clock = gate::nanos;
 		this.reentry = new Reentry(locks, time, rejections);
 		this.deadlocks = deadlocks;
 		this.pools = pools;
@@ -110,7 +113,7 @@ final class Acquirer implements LockBatches.Factory {
 	}
 
 	private DefaultLockLease acquire(ResolvedRequest call) {
-		Waiter waiter = waiter(call);
+		Waiter waiter = waiter(call, this.gate.pass());
 		while (true) {
 			try {
 				DefaultLockLease lease = report(waiter, await(waiter));
@@ -141,13 +144,33 @@ final class Acquirer implements LockBatches.Factory {
 			return CompletableFuture.failedFuture(ex);
 		}
 		CompletableFuture<LockLease> result = tracer.traceAsync(List.of(request));
-		acquire(waiter(call), CallContext.heldWhileWaiting(), result);
+		HeldLeases held = CallContext.heldWhileWaiting();
+		if (this.gate.tryPass()) {
+			acquire(waiter(call, 0), held, result);
+		}
+		else {
+			acquireAfterWakeUp(call, held, result);
+		}
 		return result;
+	}
+
+	private void acquireAfterWakeUp(ResolvedRequest call, HeldLeases held, CompletableFuture<LockLease> result) {
+		this.gate.passLater((waited) -> {
+			try {
+				if (!result.isDone()) {
+					acquire(waiter(call, waited), held, result);
+				}
+			}
+			catch (Throwable ex) {
+				result.completeExceptionally(ex);
+			}
+		}, this.callers);
 	}
 
 	@Override
 	public LockBatches create(LockSequence sequence, Predicate<LockKey> held) {
-		return new BatchPlanner(this.locks, this.admission, this::newBatch, this, this.batchSize, sequence, held);
+		return new BatchPlanner(this.locks, this.admission, this.gate, this::newBatch, this, this.batchSize, sequence,
+				held);
 	}
 
 	private Batch newBatch(List<ResolvedRequest> calls) {
@@ -198,9 +221,11 @@ final class Acquirer implements LockBatches.Factory {
 		}
 	}
 
-	private Waiter waiter(ResolvedRequest call) {
+	private Waiter waiter(ResolvedRequest call, long wakeUpNanos) {
 		long startedAt = this.time.nanos();
-		return new Waiter(call, startedAt, startedAt + this.commandTimeout);
+		Waiter waiter = new Waiter(call, startedAt, startedAt + this.commandTimeout);
+		waiter.wakeUpNanos = wakeUpNanos;
+		return waiter;
 	}
 
 	private void join(Waiter waiter) {

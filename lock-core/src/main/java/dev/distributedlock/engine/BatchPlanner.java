@@ -56,6 +56,8 @@ final class BatchPlanner implements LockBatches {
 
 	private final AdmissionControl admission;
 
+	private final WakeUpGate gate;
+
 	private final Function<List<ResolvedRequest>, Batch> batches;
 
 	private final Acquirer acquirer;
@@ -72,10 +74,12 @@ final class BatchPlanner implements LockBatches {
 	/** The number of retries for that lock. */
 	private int repeated;
 
-	BatchPlanner(LockTable locks, AdmissionControl admission, Function<List<ResolvedRequest>, Batch> batches,
-			Acquirer acquirer, AdaptiveBatchSize batchSize, LockSequence sequence, Predicate<LockKey> held) {
+	BatchPlanner(LockTable locks, AdmissionControl admission, WakeUpGate gate,
+			Function<List<ResolvedRequest>, Batch> batches, Acquirer acquirer, AdaptiveBatchSize batchSize,
+			LockSequence sequence, Predicate<LockKey> held) {
 		this.locks = locks;
 		this.admission = admission;
+		this.gate = gate;
 		this.batches = batches;
 		this.acquirer = acquirer;
 		this.batchSize = batchSize;
@@ -110,6 +114,10 @@ final class BatchPlanner implements LockBatches {
 	 * Returns the next batch, or {@code null} if the next lock is acquired individually.
 	 */
 	private @Nullable Batch plan(int from, @Nullable Thread thread) {
+		// Only an individual lock waits for a sleeping store.
+		if (!this.gate.tryPass()) {
+			return null;
+		}
 		LockRequest next = this.sequence.requests().get(from);
 		if (from != this.rejectedAt) {
 			this.repeated = 0;

@@ -177,7 +177,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 	public LockSequence sequence(List<LockRequest> requests) {
 		boolean oneSpan = this.tracer != LockTracer.NONE && requests.size() > 1;
 		return new LockSequence(oneSpan ? new Untraced(this.acquirer) : this, requests)
-			.limitedBy(this.settings, this.time::nanos)
+			.limitedBy(this.settings, this.gateway.gate()::nanos)
 			.batchedBy(this.acquirer)
 			.tracedBy(oneSpan ? this.tracer : LockTracer.NONE);
 	}

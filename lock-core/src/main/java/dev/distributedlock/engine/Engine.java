@@ -142,8 +142,8 @@ final class Engine implements LockFactory {
 	}
 
 	Acquirer newAcquirer(LockSettings settings, DeadlockDetector deadlocks, Supplier<@Nullable HeldPool> heldPools) {
-		return new Acquirer(this.locks, this.admission, this.time, this.policy.timeout, this.gateway.traits(),
-				this.rejections, this.listeners, this.callers, settings, deadlocks, heldPools);
+		return new Acquirer(this.locks, this.admission, this.gateway.gate(), this.time, this.policy.timeout,
+				this.gateway.traits(), this.rejections, this.listeners, this.callers, settings, deadlocks, heldPools);
 	}
 
 	DeadlockDetector newDeadlockDetector(DeadlockDetection mode) {

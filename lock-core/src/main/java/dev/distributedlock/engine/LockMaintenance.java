@@ -72,6 +72,10 @@ final class LockMaintenance {
 	}
 
 	void runDueWork(long now) {
+		// A holder with a long lease sends nothing, but must be notified of a revocation.
+		if (this.locks.all().stream().anyMatch(LocalLock::isWanted)) {
+			this.gateway.keepAwake();
+		}
 		List<Renewal> renewals = new ArrayList<>();
 		boolean listens = !missesRevocations();
 		List<LocalLock> locks = this.locks.all().stream().filter((lock) -> !listens || !lock.isQuiet(now)).toList();

@@ -177,7 +177,7 @@ final class PendingReleases {
 		dispatch((now, effects) -> {
 			while (!this.schedule.isEmpty() && this.schedule.first().dueAt - now <= 0) {
 				Release release = this.schedule.first();
-				if (release.isObsolete(now)) {
+				if (release.isObsolete(now) || release.isLeftToExpire()) {
 					release.forget();
 				}
 				else {
@@ -269,6 +269,9 @@ final class PendingReleases {
 		 */
 		private volatile boolean toShorten;
 
+		/** Whether the store has confirmed that the lease ends with that time. */
+		private boolean shortened;
+
 		private Need need = Need.CERTAIN;
 
 		/** Whether the next command waits in the backlog. */
@@ -306,6 +309,11 @@ final class PendingReleases {
 		/** An attempt may still be executed when an unresponsive store recovers. */
 		private boolean isObsolete(long now) {
 			return this.leaseEnd + (this.twice ? MAX_OUTAGE : 0) - now <= 0;
+		}
+
+		/** A sleeping store is not woken to release a lock that is expiring anyway. */
+		private boolean isLeftToExpire() {
+			return this.shortened && !this.twice && PendingReleases.this.gateway.isAsleep();
 		}
 
 		/** Returns whether a shutdown has no reason to wait for it. */
@@ -354,7 +362,10 @@ final class PendingReleases {
 					gateway.deadline(sentAt, /* recipient= */ null),
 					(store) -> (rest > 0) ? store.shorten(this.key, this.owner, Duration.ofNanos(rest))
 							: store.release(this.key, this.owner, LockStore.ANY_GRANT),
-					(done, ex) -> dispatch((now, next) -> onResponse(ticket, sentAt, rest > 0, ex, now, next))));
+					(done, ex) -> dispatch((now, next) -> {
+						this.shortened |= rest > 0 && Boolean.TRUE.equals(done);
+						onResponse(ticket, sentAt, rest > 0, ex, now, next);
+					})));
 		}
 
 		private void onResponse(@Nullable Ticket ticket, long sentAt, boolean shortening,

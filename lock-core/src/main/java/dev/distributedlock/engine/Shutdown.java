@@ -109,6 +109,7 @@ final class Shutdown {
 	void run(Duration rest) {
 		try {
 			this.locks.close();
+			this.gateway.gate().shutDown();
 			this.locks.waiters().forEach((waiter) -> waiter.leave(this.rejections.closed()));
 			waitUntil(() -> this.locks.sections().stream().noneMatch(this::isUsed), TimedWaits.nanos(rest));
 			List<CriticalSection> used = this.locks.sections().stream().filter(this::isUsed).toList();

@@ -39,6 +39,7 @@ import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.StoreSleep;
 import dev.distributedlock.store.StoreTraits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -77,6 +78,10 @@ final class StoreGateway {
 
 	private final OutageTracker outages;
 
+	private final StoreSleep sleep;
+
+	private final WakeUpGate gate;
+
 	private LockStore.@Nullable Subscription subscription;
 
 	private volatile boolean subscribed;
@@ -93,6 +98,21 @@ final class StoreGateway {
 		this.rejections = rejections;
 		this.listeners = listeners;
 		this.outages = new OutageTracker(name, store, time, timeout, listeners);
+		// A mock returns null.
+		this.sleep = Objects.requireNonNullElse(store.sleepState(), StoreSleep.NEVER);
+		this.gate = new WakeUpGate(this.sleep, time);
+	}
+
+	WakeUpGate gate() {
+		return this.gate;
+	}
+
+	boolean isAsleep() {
+		return this.sleep.isAsleep();
+	}
+
+	void keepAwake() {
+		var ignored = this.sleep.wake();
 	}
 
 	StoreTraits traits() {
@@ -196,6 +216,7 @@ final class StoreGateway {
 			throw new UnsupportedOperationException(
 					"The store '" + this.name + "' can neither list the locks of all instances nor end their grants");
 		}
+		this.gate.pass();
 		CompletableFuture<T> response = sendUntracked(question);
 		if (!TimedWaits.await(response, TimedWaits.nanos(this.timeout.multipliedBy(timeouts)), this.time)) {
 			throw this.rejections.noResponse();

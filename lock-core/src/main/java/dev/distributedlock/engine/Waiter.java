@@ -43,6 +43,9 @@ final class Waiter implements StoreGateway.Recipient {
 	/** The time until which it may await the store's first response. */
 	private volatile long deadline;
 
+	/** How long its call waited for the store to wake up, before it started. */
+	long wakeUpNanos;
+
 	/** Whether a pause of the JVM has extended its deadline. */
 	private boolean paused;
 
@@ -117,6 +120,7 @@ final class Waiter implements StoreGateway.Recipient {
 	Waiter repeat(long commandTimeout) {
 		Waiter next = new Waiter(this.call, this.startedAt, this.startedAt + commandTimeout);
 		next.repeated = true;
+		next.wakeUpNanos = this.wakeUpNanos;
 		return next;
 	}
 
@@ -249,7 +253,7 @@ final class Waiter implements StoreGateway.Recipient {
 	}
 
 	Duration waited(long now) {
-		return Duration.ofNanos(now - this.startedAt);
+		return Duration.ofNanos(now - this.startedAt + this.wakeUpNanos);
 	}
 
 }

@@ -26,6 +26,7 @@ import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.Ticker;
+import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,6 +123,16 @@ public class DelegatingLockStore implements LockStore {
 	@Override
 	public CompletionStage<Map<String, Object>> probe() {
 		return this.delegate.probe();
+	}
+
+	/**
+	 * {@inheritDoc}
+	 * @hidden
+	 */
+	@Override
+	@Internal
+	public StoreSleep sleepState() {
+		return this.delegate.sleepState();
 	}
 
 	@Override

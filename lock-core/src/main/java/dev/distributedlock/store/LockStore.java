@@ -29,6 +29,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.Ticker;
+import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -252,6 +253,16 @@ public interface LockStore extends AutoCloseable {
 	 */
 	default CompletionStage<Map<String, Object>> probe() {
 		return CompletableFuture.completedStage(Map.of());
+	}
+
+	/**
+	 * Returns the sleep state of this store.
+	 * @return the state, always the same object
+	 * @hidden
+	 */
+	@Internal
+	default StoreSleep sleepState() {
+		return StoreSleep.NEVER;
 	}
 
 	/**

@@ -137,6 +137,9 @@ class DelegatingLockStoreTests {
 			this.method = called;
 			this.arguments = (given != null) ? given : new Object[0];
 			Class<?> type = called.getReturnType();
+			if (type == StoreSleep.class) {
+				this.answer = StoreSleep.NEVER;
+			}
 			if (this.answer == null && type != void.class) {
 				this.answer = (type == String.class) ? "name"
 						: (type == StoreTraits.class) ? StoreTraits.PLAIN

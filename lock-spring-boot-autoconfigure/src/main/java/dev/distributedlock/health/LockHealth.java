@@ -34,9 +34,10 @@ import org.jspecify.annotations.Nullable;
  * which differs between Spring Boot 3 and 4.
  * <p>
  * Reports {@code UP} if the store responds to a probe in time, {@code DOWN} if the probe
- * fails or times out, and {@code UNKNOWN} if the store cannot be probed. Contention,
- * waiting callers and lost locks do not affect health. Each call probes the store;
- * {@code management.endpoint.health.cache.time-to-live} caches the result.
+ * fails or times out, and {@code UNKNOWN} if the store cannot be probed or is still
+ * waking up. Contention, waiting callers and lost locks do not affect health. Each call
+ * probes the store; {@code management.endpoint.health.cache.time-to-live} caches the
+ * result.
  */
 public final class LockHealth {
 
@@ -78,11 +79,16 @@ public final class LockHealth {
 		if (!this.store.traits().has(StoreFeature.PROBE)) {
 			return new Result("UNKNOWN", all, null);
 		}
+		boolean waking = !this.store.sleepState().wake().isDone();
 		try {
 			all.putAll(this.store.probe().toCompletableFuture().get(this.timeout.toNanos(), TimeUnit.NANOSECONDS));
 			return new Result("UP", all, null);
 		}
 		catch (TimeoutException ex) {
+			if (waking) {
+				all.put("state", "waking up");
+				return new Result("UNKNOWN", all, null);
+			}
 			all.put("error", "No response within " + this.timeout.toMillis() + " ms");
 			return new Result("DOWN", all, null);
 		}

@@ -24,7 +24,9 @@ import java.util.concurrent.CompletionStage;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.DelegatingLockStore;
 import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.StoreSleep;
 import dev.distributedlock.testsupport.FixedLocks;
 import org.junit.jupiter.api.Test;
 
@@ -80,6 +82,36 @@ class LockHealthIndicatorTests {
 	void hangingStoreIsDownWithinTheTimeout() {
 		this.locks.answer = CompletableFuture::new;
 		assertThat(this.health.health().getDetails()).containsEntry("error", "No response within 100 ms");
+	}
+
+	@Test
+	void unresponsiveStoreIsUnknownUntilItsWakeUpHasEnded() {
+		CompletableFuture<Boolean> awake = new CompletableFuture<>();
+		StoreSleep waking = new StoreSleep() {
+
+			@Override
+			public boolean isAsleep() {
+				return false;
+			}
+
+			@Override
+			public CompletableFuture<?> wake() {
+				return awake;
+			}
+
+		};
+		LockHealthIndicator indicator = indicator(new DelegatingLockStore(this.locks) {
+
+			@Override
+			public StoreSleep sleepState() {
+				return waking;
+			}
+
+		});
+		this.locks.answer = CompletableFuture::new;
+		assertThat(indicator.health().getStatus()).isEqualTo(Status.UNKNOWN);
+		awake.complete(true);
+		assertThat(indicator.health().getStatus()).isEqualTo(Status.DOWN);
 	}
 
 	@Test
