@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.store.jdbc;
 
+import java.time.Duration;
 import java.util.Optional;
 
 import javax.sql.DataSource;
@@ -29,6 +30,9 @@ import dev.distributedlock.internal.Internal;
  */
 @Internal
 public interface ChangingSettings {
+
+	/** The timeout for the first response from a database, which may have to wake up. */
+	Duration WAKE_UP_TIMEOUT = Duration.ofSeconds(30);
 
 	/**
 	 * Returns the settings with which a connection would be opened now. Called about once
@@ -49,5 +53,14 @@ public interface ChangingSettings {
 	 * @return the pool, if there is one that is large enough
 	 */
 	Optional<DataSource> pool();
+
+	/**
+	 * Returns how long the store keeps its connections while it is not used.
+	 * @return the time, or empty if it always keeps them
+	 */
+	Optional<Duration> idleTimeout();
+
+	/** Allows the next connection the {@link #WAKE_UP_TIMEOUT}. */
+	void expectWakeUp();
 
 }

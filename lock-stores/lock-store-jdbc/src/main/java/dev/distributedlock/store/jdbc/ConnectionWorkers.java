@@ -57,8 +57,8 @@ final class ConnectionWorkers implements AutoCloseable {
 	 * the work alone for a while. If no other has one, all waiting calls fail with the reason,
 	 * unless a connection can be borrowed. That one is kept until it can be replaced.
 	 *
-	 * The last worker stays: the first call after a long idle period does not have to wait
-	 * for a new connection.
+	 * The last worker stays, so that the next call does not have to wait for a new connection,
+	 * until IdleSleep suspends the workers.
 	 *
 	 * A worker whose connection has expired starts a successor, and works until that one has
 	 * connected. An idle worker simply ends, unless it is the last one.
@@ -340,11 +340,16 @@ final class ConnectionWorkers implements AutoCloseable {
 	}
 
 	/** While suspended, calls are still served, but idle workers are stopped. */
-	void setSuspended(boolean suspended) {
+	synchronized void setSuspended(boolean suspended) {
+		this.suspended = suspended;
+		this.workers.forEach((worker) -> LockSupport.unpark(worker.thread));
+	}
+
+	/** Waits briefly until idle workers have closed their connections. */
+	void awaitSuspension() {
 		List<Worker> left;
 		synchronized (this) {
-			this.suspended = suspended;
-			left = suspended ? List.copyOf(this.workers) : List.of();
+			left = List.copyOf(this.workers);
 		}
 		awaitEnd(left);
 	}

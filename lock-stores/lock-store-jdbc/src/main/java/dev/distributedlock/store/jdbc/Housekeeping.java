@@ -20,11 +20,15 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,6 +71,10 @@ final class Housekeeping {
 
 	private final AtomicInteger failures = new AtomicInteger();
 
+	/** The current or the last scan. */
+	@GuardedBy("this")
+	private @Nullable CompletableFuture<Boolean> scan;
+
 	Housekeeping(Timeline timeline, ConnectionWorkers workers, LockTable table, BatchRows batchRows,
 			Duration purgeAfter) {
 		this.timeline = timeline;
@@ -85,12 +93,30 @@ final class Housekeeping {
 	/** Continues after a random delay, which spreads out the scans of the instances. */
 	private void rest() {
 		long mean = Collections.min(List.of(this.purgeAfter.dividedBy(5).plus(PAUSE), MAX_REST)).toNanos();
-		this.timeline.after(mean / 2 + ThreadLocalRandom.current().nextLong(mean), this::purge);
+		this.timeline.after(mean / 2 + ThreadLocalRandom.current().nextLong(mean), () -> purge().thenRun(this::rest));
 	}
 
-	private void purge() {
-		if (this.workers.isSuspended()) {
-			rest();
+	/** Starts the first scan early, because the instance may not live for long. */
+	synchronized void purgeOnce() {
+		if (this.scan == null) {
+			purge();
+		}
+	}
+
+	/** Starts a scan unless one is running, and returns a stage for its end. */
+	synchronized CompletionStage<Boolean> purge() {
+		CompletableFuture<Boolean> current = this.scan;
+		if (current == null || current.isDone()) {
+			current = new CompletableFuture<>();
+			this.scan = current;
+			continueScan(current);
+		}
+		return current;
+	}
+
+	private void continueScan(CompletableFuture<Boolean> scan) {
+		if (this.purgeAfter.isZero() || this.workers.isSuspended()) {
+			scan.complete(true);
 			return;
 		}
 		// Read here, so that a worker that retries does not go on to the next range.
@@ -100,10 +126,10 @@ final class Housekeeping {
 				logger.warn("Rows of unused locks cannot be deleted. The table grows until a retry succeeds", ex);
 			}
 			if (ex == null && more) {
-				this.timeline.after(PAUSE.toNanos(), this::purge);
+				this.timeline.after(PAUSE.toNanos(), () -> continueScan(scan));
 			}
 			else {
-				rest();
+				scan.complete(true);
 			}
 		});
 	}

@@ -34,6 +34,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.Ticker;
+import dev.distributedlock.internal.Internal;
 import dev.distributedlock.internal.concurrent.TimerThread;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
@@ -41,6 +42,7 @@ import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.StoreSleep;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
 import dev.distributedlock.store.jdbc.GrantPoll.Observed;
@@ -95,6 +97,10 @@ public final class JdbcLockStore implements LockStore {
 
 	private final @Nullable PostgresChannel channel;
 
+	private final Housekeeping housekeeping;
+
+	private final IdleSleep sleep;
+
 	/**
 	 * Creates a store with the default options.
 	 * @param dataSource supplies connections that are not part of a transaction
@@ -126,7 +132,13 @@ public final class JdbcLockStore implements LockStore {
 		BatchRows batchRows = new BatchRows(this.table, this.lockRows);
 		this.commands = new GroupCommit(this.lockRows, batchRows, this.workers);
 		this.traits = traits(this.channel != null);
-		new Housekeeping(this.timer, this.workers, this.table, batchRows, purgeAfter()).start();
+		this.housekeeping = new Housekeeping(this.timer, this.workers, this.table, batchRows, purgeAfter());
+		this.sleep = new IdleSleep(this.timer, sessions, this.workers, this.channel, this.housekeeping);
+		this.housekeeping.start();
+		// An in-memory database would be dropped with its last connection.
+		if (this.dialect != JdbcDialect.H2) {
+			sessions.idleTimeout().ifPresent(this.sleep::start);
+		}
 	}
 
 	/**
@@ -179,7 +191,7 @@ public final class JdbcLockStore implements LockStore {
 	@Override
 	public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
 		boolean again = enlist(command);
-		return this.commands.submit(new Attempt(command, again)).thenApply((result) -> settle(command, result, again));
+		return submit(new Attempt(command, again)).thenApply((result) -> settle(command, result, again));
 	}
 
 	@Override
@@ -187,7 +199,7 @@ public final class JdbcLockStore implements LockStore {
 		// A message may have granted it the lock.
 		this.subscribers.waitsNoLonger(previous);
 		enlist(next);
-		return this.commands.submit(new ReleaseAndAttempt(previous, token, next))
+		return submit(new ReleaseAndAttempt(previous, token, next))
 			.thenApply((exchange) -> new Exchange(exchange.released(),
 					settle(next, exchange.next(), /* again= */ false)));
 	}
@@ -214,7 +226,7 @@ public final class JdbcLockStore implements LockStore {
 	}
 
 	private CompletionStage<Map<LockKey, Observed>> observe(Set<LockKey> keys) {
-		return this.workers.call(Urgency.LOOKUP, (connection) -> this.lockRows.observe(connection, keys));
+		return call(Urgency.LOOKUP, (connection) -> this.lockRows.observe(connection, keys));
 	}
 
 	private boolean receivesNoMessages() {
@@ -229,6 +241,7 @@ public final class JdbcLockStore implements LockStore {
 	@Override
 	public List<CompletionStage<Boolean>> renewAll(List<RenewCommand> commands) {
 		List<Renewal> renewals = commands.stream().map(Renewal::new).toList();
+		this.sleep.use();
 		this.commands.submitAll(renewals);
 		return renewals.stream().<CompletionStage<Boolean>>map((renewal) -> renewal.response).toList();
 	}
@@ -236,12 +249,12 @@ public final class JdbcLockStore implements LockStore {
 	@Override
 	public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
 		this.subscribers.waitsNoLonger(owner);
-		return this.commands.submit(new Release(key, owner, token));
+		return submit(new Release(key, owner, token));
 	}
 
 	@Override
 	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
-		return this.commands.submit(new Shortening(key, owner, rest));
+		return submit(new Shortening(key, owner, rest));
 	}
 
 	@Override
@@ -260,23 +273,22 @@ public final class JdbcLockStore implements LockStore {
 
 	@Override
 	public CompletionStage<Optional<LockHolder>> holder(LockKey key) {
-		return this.workers.call(Urgency.ATTEMPT,
-				(connection) -> Optional.ofNullable(this.lockRows.holder(connection, key)));
+		return call(Urgency.ATTEMPT, (connection) -> Optional.ofNullable(this.lockRows.holder(connection, key)));
 	}
 
 	@Override
 	public CompletionStage<List<StoredLock>> list(@Nullable LockKey within, int limit) {
-		return this.workers.call(Urgency.ATTEMPT, (connection) -> this.lockRows.list(connection, within, limit));
+		return call(Urgency.ATTEMPT, (connection) -> this.lockRows.list(connection, within, limit));
 	}
 
 	@Override
 	public CompletionStage<Boolean> revoke(LockKey key, long token) {
-		return this.workers.call(Urgency.RELEASE, (connection) -> this.lockRows.revoke(connection, key, token));
+		return call(Urgency.RELEASE, (connection) -> this.lockRows.revoke(connection, key, token));
 	}
 
 	@Override
 	public CompletionStage<Map<String, Object>> probe() {
-		return this.workers.call(Urgency.ATTEMPT, (connection) -> {
+		return call(Urgency.ATTEMPT, (connection) -> {
 			this.table.probe(connection);
 			if (this.channel != null) {
 				// Nobody listens on this channel. Without this check, a database that
@@ -290,6 +302,8 @@ public final class JdbcLockStore implements LockStore {
 			details.put("dialect", this.dialect.id());
 			details.put("table", this.options.table());
 			details.put("messages", (this.channel != null && this.channel.isAlive()) ? "notify" : "poll");
+			// At startup, this is the first proof that the table exists.
+			this.housekeeping.purgeOnce();
 			return details;
 		});
 	}
@@ -300,7 +314,7 @@ public final class JdbcLockStore implements LockStore {
 	 * @throws LockStoreException if the table cannot be created
 	 */
 	public void createTable() {
-		await(this.workers.call(Urgency.ATTEMPT, (connection) -> {
+		await(call(Urgency.ATTEMPT, (connection) -> {
 			// A schema change may have to wait for other sessions.
 			Session.limit(connection, CREATION);
 			SchemaScript.create(connection, this.dialect, this.options.table(), this.table);
@@ -314,21 +328,22 @@ public final class JdbcLockStore implements LockStore {
 	 * checkpoint. Commands still work, and held locks are renewed.
 	 */
 	public void suspend() {
-		setSuspended(true);
+		this.sleep.suspend();
 	}
 
 	/** Keeps connections open again after {@link #suspend}. */
 	public void resume() {
-		setSuspended(false);
-		// The next call should find an open connection.
-		this.workers.call(Urgency.LOOKUP, (connection) -> true);
+		this.sleep.resume();
 	}
 
-	private void setSuspended(boolean suspended) {
-		if (this.channel != null) {
-			this.channel.setSuspended(suspended);
-		}
-		this.workers.setSuspended(suspended);
+	private <T> CompletionStage<T> submit(LockCommand<T> command) {
+		this.sleep.use();
+		return this.commands.submit(command);
+	}
+
+	private <T> CompletionStage<T> call(Urgency urgency, ConnectionWorkers.Work<T> work) {
+		this.sleep.use();
+		return this.workers.call(urgency, work);
 	}
 
 	/** For tests. */
@@ -339,6 +354,16 @@ public final class JdbcLockStore implements LockStore {
 	/** For tests. */
 	LockTable table() {
 		return this.table;
+	}
+
+	/**
+	 * {@inheritDoc}
+	 * @hidden
+	 */
+	@Override
+	@Internal
+	public StoreSleep sleepState() {
+		return this.sleep;
 	}
 
 	@Override

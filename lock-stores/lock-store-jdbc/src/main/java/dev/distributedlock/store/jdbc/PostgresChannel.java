@@ -20,6 +20,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
@@ -81,6 +82,8 @@ final class PostgresChannel implements AutoCloseable {
 
 	private volatile boolean suspended;
 
+	private volatile CompletableFuture<Boolean> resumption = CompletableFuture.completedFuture(true);
+
 	/** Held by the listening thread while it has a connection. */
 	private final Lock connected = new ReentrantLock();
 
@@ -128,6 +131,8 @@ final class PostgresChannel implements AutoCloseable {
 
 	private void run() {
 		while (!this.closed) {
+			// Read first: an attempt that began earlier does not end a resumption.
+			CompletableFuture<Boolean> attempt = this.resumption;
 			this.connected.lock();
 			try {
 				if (!this.suspended) {
@@ -141,12 +146,14 @@ final class PostgresChannel implements AutoCloseable {
 			}
 			finally {
 				this.connected.unlock();
+				attempt.complete(true);
 			}
-			if (!this.closed) {
+			if (!this.closed && this.resumption.isDone()) {
 				LockSupport.parkNanos(this, this.pause);
 				this.pause = Math.min(2 * this.pause, MAX_PAUSE_NANOS);
 			}
 		}
+		this.resumption.complete(true);
 	}
 
 	private void connect() throws SQLException {
@@ -220,6 +227,7 @@ final class PostgresChannel implements AutoCloseable {
 	private void receive(Opened opened, PGConnection messages, Successor successor) throws SQLException {
 		long heard = this.ticker.nanos();
 		while (!this.closed && !this.suspended && !this.starving.getAsBoolean() && !successor.isListening()) {
+			this.resumption.complete(true);
 			if (this.sessions.isExpired(opened)) {
 				successor.start();
 			}
@@ -245,18 +253,30 @@ final class PostgresChannel implements AutoCloseable {
 		return messages.length > 0;
 	}
 
-	/** Stops listening and waits briefly until the connection is closed, or resumes. */
-	void setSuspended(boolean suspended) {
+	/** Stops listening, or resumes. */
+	synchronized void setSuspended(boolean suspended) {
 		this.suspended = suspended;
+		if (!suspended && this.thread != null && this.resumption.isDone()) {
+			this.resumption = new CompletableFuture<>();
+		}
+		LockSupport.unpark(this.thread);
+	}
+
+	/** Returns a stage that completes when it listens again, or has failed to. */
+	CompletionStage<Boolean> resumption() {
+		return this.closed ? CompletableFuture.completedStage(true) : this.resumption;
+	}
+
+	/** Waits briefly until the connection is closed. */
+	void awaitSuspension() {
 		try {
-			if (suspended && this.connected.tryLock(5L * POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+			if (this.connected.tryLock(5L * POLL_MILLIS, TimeUnit.MILLISECONDS)) {
 				this.connected.unlock();
 			}
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
-		LockSupport.unpark(this.thread);
 	}
 
 	@Override

@@ -75,6 +75,8 @@ final class SessionSource {
 
 	private volatile int generation;
 
+	private volatile boolean loggedIn;
+
 	@GuardedBy("this")
 	private String server = "";
 
@@ -97,7 +99,34 @@ final class SessionSource {
 	}
 
 	Opened open() throws SQLException {
-		return open(this.dataSource);
+		boolean succeeded = false;
+		try {
+			Opened opened = open(this.dataSource);
+			succeeded = true;
+			return opened;
+		}
+		finally {
+			this.loggedIn = succeeded;
+		}
+	}
+
+	/** Returns whether the last attempt to open a connection has succeeded. */
+	boolean canLogIn() {
+		return this.loggedIn;
+	}
+
+	/**
+	 * Returns the time after which an unused store closes all connections. It keeps those
+	 * of a pool, because callers that want a lock may then occupy all others.
+	 */
+	Optional<Duration> idleTimeout() {
+		return (this.dataSource instanceof ChangingSettings own) ? own.idleTimeout() : Optional.empty();
+	}
+
+	void expectWakeUp() {
+		if (this.dataSource instanceof ChangingSettings own) {
+			own.expectWakeUp();
+		}
 	}
 
 	/**

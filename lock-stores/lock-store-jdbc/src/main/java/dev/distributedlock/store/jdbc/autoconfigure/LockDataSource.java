@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -80,7 +81,9 @@ final class LockDataSource {
 	private static final Logger logger = LoggerFactory.getLogger(LockDataSource.class);
 
 	/** The timeout for the first response from a database, which may have to wake up. */
-	static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofSeconds(30);
+	static final Duration FIRST_RESPONSE_TIMEOUT = ChangingSettings.WAKE_UP_TIMEOUT;
+
+	private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
 
 	/** The smallest default size among the common connection pools. */
 	private static final int UNKNOWN_SIZE = 8;
@@ -120,7 +123,11 @@ final class LockDataSource {
 		Integer size = (pool != null) ? pool.getMax() : null;
 		int third = ((size != null && size > 0) ? size : UNKNOWN_SIZE) / 3;
 		if (opener != null && connections == Connections.OWN) {
-			Own own = new Own(opener, () -> currentOpener(target(application)), (third > 0) ? application : null);
+			// If the pool keeps the database awake, reconnecting would be a needless
+			// risk.
+			boolean sleeps = pool == null || Objects.requireNonNullElse(pool.getMin(), 0) == 0;
+			Own own = new Own(opener, () -> currentOpener(target(application)), (third > 0) ? application : null,
+					sleeps);
 			return new LockDataSource(own, opener.url(), Integer.MAX_VALUE, application);
 		}
 		int max = Math.max(1, third);
@@ -135,8 +142,8 @@ final class LockDataSource {
 	/** Returns the connections to a database that is configured for locks. */
 	static LockDataSource at(String url, @Nullable String username, @Nullable String password) {
 		Address address = new Address(url, username, password);
-		return new LockDataSource(
-				new Own(address, () -> Optional.of(address), /* application= */ null), url, Integer.MAX_VALUE,
+		return new LockDataSource(new Own(address, () -> Optional.of(address),
+				/* application= */ null, /* sleeps= */ true), url, Integer.MAX_VALUE,
 				/* application= */ null);
 	}
 
@@ -222,13 +229,18 @@ final class LockDataSource {
 
 		private final @Nullable DataSource application;
 
+		private final boolean sleeps;
+
+		private final AtomicBoolean waking = new AtomicBoolean();
+
 		private volatile Opener opener;
 
 		private volatile Object settings = "";
 
 		private volatile boolean awake;
 
-		Own(Opener opener, Supplier<Optional<Opener>> lookup, @Nullable DataSource application) {
+		Own(Opener opener, Supplier<Optional<Opener>> lookup, @Nullable DataSource application, boolean sleeps) {
+			this.sleeps = sleeps;
 			this.application = application;
 			this.opener = opener;
 			this.lookup = lookup;
@@ -259,10 +271,20 @@ final class LockDataSource {
 		}
 
 		@Override
+		public Optional<Duration> idleTimeout() {
+			return this.sleeps ? Optional.of(IDLE_TIMEOUT) : Optional.empty();
+		}
+
+		@Override
+		public void expectWakeUp() {
+			this.waking.set(true);
+		}
+
+		@Override
 		public Connection getConnection() throws SQLException {
+			boolean first = this.waking.getAndSet(false) || !this.awake;
 			Opener current = this.opener;
-			Connection connection = current
-				.open(limits(current, this.awake ? RESPONSE_TIMEOUT : FIRST_RESPONSE_TIMEOUT));
+			Connection connection = current.open(limits(current, first ? FIRST_RESPONSE_TIMEOUT : RESPONSE_TIMEOUT));
 			this.awake = true;
 			return connection;
 		}
@@ -278,8 +300,8 @@ final class LockDataSource {
 			String seconds = Long.toString(response.toSeconds());
 			String millis = Long.toString(response.toMillis());
 			Map<String, String> limits = switch (DatabaseDriver.fromJdbcUrl(url)) {
-				case POSTGRESQL ->
-					Map.of("connectTimeout", Long.toString(RESPONSE_TIMEOUT.toSeconds()), "socketTimeout", seconds);
+				case POSTGRESQL -> Map.of("connectTimeout", Long.toString(RESPONSE_TIMEOUT.toSeconds()),
+						"socketTimeout", seconds, "sslResponseTimeout", millis);
 				// Without its cache, this driver spends most of its time parsing
 				// statements.
 				case MYSQL -> Map.of("connectTimeout", millis, "socketTimeout", millis, "cachePrepStmts", "true",

@@ -26,6 +26,7 @@ import java.util.Properties;
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.distributedlock.store.jdbc.ChangingSettings;
 import dev.distributedlock.store.jdbc.autoconfigure.JdbcLockStoreProperties.Connections;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,6 +64,31 @@ class LockDataSourceTests {
 				assertThat(properties).containsEntry("user", "shop").containsEntry("connectTimeout", "5");
 				assertThat(properties).containsEntry("socketTimeout", seconds);
 			});
+		}
+	}
+
+	@Test
+	void onlyTheFirstConnectionAfterASleepMayTakeLong() throws SQLException {
+		DataSource locks = locks(
+				new SimpleDriverDataSource(new RecordingDriver(), "jdbc:postgresql://db/shop", "shop", ""),
+				Connections.OWN)
+			.source();
+		locks.getConnection().close();
+		((ChangingSettings) locks).expectWakeUp();
+		locks.getConnection().close();
+		locks.getConnection().close();
+		assertThat(opened).extracting((properties) -> properties.getProperty("sslResponseTimeout"))
+			.containsExactly("30000", "30000", "5000");
+	}
+
+	@Test
+	void storeSleepsOnlyWithItsOwnConnectionsAndAPoolThatBecomesEmpty() {
+		try (HikariDataSource application = new HikariDataSource()) {
+			application.setJdbcUrl("jdbc:postgresql://db/shop");
+			assertThat(((ChangingSettings) locks(application, Connections.OWN).source()).idleTimeout()).isEmpty();
+			application.setMinimumIdle(0);
+			assertThat(((ChangingSettings) locks(application, Connections.OWN).source()).idleTimeout()).isPresent();
+			assertThat(locks(application, Connections.APPLICATION).source()).isNotInstanceOf(ChangingSettings.class);
 		}
 	}
 
