@@ -17,6 +17,8 @@ package dev.distributedlock.idempotency;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Parameter;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,14 +82,15 @@ final class IdempotencyStartup implements SmartInitializingSingleton, AutoClosea
 		if (prepared.databases() == Databases.NO_DEFAULT) {
 			return;
 		}
-		Runnable purge = () -> purge(prepared.results());
+		Duration retention = Collections.min(methods.values().stream().map(IdempotentMethod::retention).toList());
+		Runnable purge = () -> purge(prepared.results(), retention);
 		this.timer.after(FIRST_PURGE_NANOS, purge);
 		this.timer.every(TimeUnit.HOURS.toNanos(1), purge);
 	}
 
-	private void purge(ResultTable results) {
+	private void purge(ResultTable results, Duration retention) {
 		try {
-			results.purge(() -> !this.closed);
+			results.purgeIfDue(retention, () -> !this.closed);
 		}
 		catch (RuntimeException ex) {
 			if (!this.closed) {

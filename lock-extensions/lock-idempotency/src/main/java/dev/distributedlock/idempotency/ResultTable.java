@@ -79,6 +79,9 @@ final class ResultTable {
 
 	private final InstantSource clock = InstantSource.system();
 
+	/** The time before which no result expires, as far as the last purge could tell. */
+	private volatile long nextExpiry = Long.MIN_VALUE;
+
 	ResultTable(String name, DataSource dataSource) {
 		this.name = name;
 		this.jdbc = new Statements(dataSource);
@@ -255,6 +258,22 @@ final class ResultTable {
 	/** Removes the row of a call whose method has failed. */
 	void abandon(String id) {
 		this.jdbc.update("delete from " + this.name + " where id = ? and " + IS_PENDING, id);
+	}
+
+	/**
+	 * Purges unless no result can have expired, so that an idle database is not woken.
+	 * @param retention the shortest retention of the results that instances may add
+	 */
+	void purgeIfDue(Duration retention, BooleanSupplier running) {
+		long now = this.clock.millis();
+		if (now >= this.nextExpiry) {
+			purge(running);
+			// In a transaction, so that a routing data source selects the primary.
+			this.transactions.executeWithoutResult((status) -> {
+				Long first = this.jdbc.queryForObject("select min(expires_at) from " + this.name, Long.class);
+				this.nextExpiry = Math.min(now + retention.toMillis(), (first != null) ? first : Long.MAX_VALUE);
+			});
+		}
 	}
 
 	/** Deletes expired results, one batch per transaction, while a condition holds. */

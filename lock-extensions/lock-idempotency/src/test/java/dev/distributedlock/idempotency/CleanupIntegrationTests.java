@@ -58,6 +58,30 @@ class CleanupIntegrationTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "POSTGRESQL", "MYSQL" })
+	void databaseIsLeftAloneUntilAResultCanHaveExpired(Database database) {
+		SingleConnectionDataSource source = new SingleConnectionDataSource(database.url(), database.user(), "", true);
+		JdbcTemplate jdbc = new JdbcTemplate(source);
+		try {
+			jdbc.execute("create table due (id varchar(64) primary key, expires_at bigint)");
+			ResultTable results = new ResultTable("due", source);
+			results.purgeIfDue(Duration.ZERO, () -> true);
+			jdbc.update("insert into due values ('expired', 1)");
+			// Leaves the row behind, so the next purge is due despite the retention.
+			results.purgeIfDue(Duration.ofDays(1), () -> false);
+			results.purgeIfDue(Duration.ofDays(1), () -> true);
+			assertThat(jdbc.queryForList("select id from due")).isEmpty();
+			jdbc.update("insert into due values ('planted', 1)");
+			results.purgeIfDue(Duration.ofDays(1), () -> true);
+			assertThat(jdbc.queryForList("select id from due")).hasSize(1);
+		}
+		finally {
+			jdbc.execute("drop table if exists due");
+			source.destroy();
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "POSTGRESQL", "MYSQL" })
 	void rowsReadAreProportionalToRowsDeleted(Database database) throws IOException {
 		boolean postgres = database == Database.POSTGRESQL;
 		SingleConnectionDataSource source = new SingleConnectionDataSource(database.url(), database.user(), "", true);
