@@ -23,6 +23,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.internal.concurrent.Futures;
@@ -32,7 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks at startup whether a store can grant locks.
+ * Checks at startup whether a store can grant locks. All checks tolerate a
+ * {@linkplain StartupRetry slow JVM}.
  */
 public final class StoreProbe {
 
@@ -69,7 +71,7 @@ public final class StoreProbe {
 	 * @param target the address of the store, without secrets
 	 * @param failFast whether the store must respond
 	 * @param budget how long to wait for each response
-	 * @param attempts the maximum number of attempts
+	 * @param attempts the number of attempts if the JVM is not loading classes
 	 * @param diagnosis converts the address and the failure to the exception to throw
 	 */
 	public static void check(LockStore store, String target, boolean failFast, Duration budget, long attempts,
@@ -78,14 +80,13 @@ public final class StoreProbe {
 			warn(store, target);
 			return;
 		}
-		Throwable problem = problem(store, budget);
-		for (long attempt = 1; problem != null && !isPermanent(problem) && attempt < attempts; attempt++) {
-			problem = problem(store, budget);
-		}
-		if (problem != null) {
-			store.close();
-			throw diagnosis.apply(target, problem);
-		}
+		require(store, () -> {
+			Throwable problem = problem(store, budget);
+			if (problem != null) {
+				throw problem;
+			}
+			return store;
+		}, attempts, (failure) -> diagnosis.apply(target, failure));
 	}
 
 	/**
@@ -99,16 +100,27 @@ public final class StoreProbe {
 	 */
 	public static void prepare(LockStore store, Runnable creation, String target, boolean failFast,
 			BiFunction<String, Throwable, StoreStartupException> diagnosis) {
+		if (failFast) {
+			require(store, () -> {
+				creation.run();
+				return store;
+			}, /* attempts= */ 1, (failure) -> diagnosis.apply(target, failure));
+			return;
+		}
 		try {
 			creation.run();
 		}
 		catch (Throwable ex) {
-			if (failFast) {
-				store.close();
-				throw diagnosis.apply(target, ex);
-			}
 			logger.debug("The lock table was not created", ex);
 		}
+	}
+
+	private static void require(LockStore store, StartupRetry.Step<?> step, long attempts,
+			Function<Throwable, StoreStartupException> diagnosis) {
+		new StartupRetry().run(step, attempts, StoreProbe::isPermanent, (failure) -> {
+			store.close();
+			return diagnosis.apply(failure);
+		});
 	}
 
 	/**

@@ -66,7 +66,6 @@ class StoreProbeTests {
 		Store store = new Store(
 				List.of(CompletableFuture.failedStage(PASSING), CompletableFuture.completedStage(Map.of())));
 		check(store, true, 2);
-		assertThat(store.answers).isEmpty();
 		assertThat(store.closed).isFalse();
 	}
 
@@ -76,7 +75,6 @@ class StoreProbeTests {
 				List.of(CompletableFuture.failedStage(MISTAKE), CompletableFuture.completedStage(Map.of())));
 		assertThatExceptionOfType(StoreStartupException.class).isThrownBy(() -> check(store, true, 2))
 			.withCause(MISTAKE);
-		assertThat(store.answers).hasSize(1);
 	}
 
 	@Test
@@ -151,7 +149,8 @@ class StoreProbeTests {
 		/** Throws if it has no more answers. */
 		@Override
 		public CompletionStage<Map<String, Object>> probe() {
-			return this.answers.remove();
+			// The last response repeats, because loading classes adds attempts.
+			return (this.answers.size() > 1) ? this.answers.remove() : this.answers.element();
 		}
 
 		@Override

@@ -205,7 +205,7 @@ public final class TcpProxy implements AutoCloseable {
 
 	/**
 	 * Changes requests.
-	 * @param rewriter maps the bytes of a request, as ISO 8859-1, to as many other bytes
+	 * @param rewriter maps the bytes of a request, as ISO 8859-1, to other bytes
 	 */
 	public void rewrite(UnaryOperator<String> rewriter) {
 		this.rewriter = rewriter;

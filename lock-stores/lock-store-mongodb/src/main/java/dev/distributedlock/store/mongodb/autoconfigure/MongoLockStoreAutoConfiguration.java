@@ -16,15 +16,18 @@
 package dev.distributedlock.store.mongodb.autoconfigure;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.connection.ServerDescription;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.store.ConditionalOnLockStore;
 import dev.distributedlock.autoconfigure.store.ConfiguredValues;
 import dev.distributedlock.autoconfigure.store.LockClient;
+import dev.distributedlock.autoconfigure.store.StartupRetry;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.store.mongodb.MongoLockStore;
@@ -78,7 +81,8 @@ public final class MongoLockStoreAutoConfiguration {
 				() -> new MongoLockStore(client.client().getDatabase(database), mongoProperties.collection(),
 						commandTimeout));
 		boolean failFast = mongoProperties.failFast();
-		StoreProbe.prepare(store, store::createIndex, address.describe(), failFast, MongoDiagnosis::unavailable);
+		StoreProbe.prepare(store, () -> createIndex(store, client.client()), address.describe(), failFast,
+				MongoDiagnosis::unavailable);
 		StoreProbe.check(store, address.describe(), failFast, commandTimeout.multipliedBy(2),
 				MongoDiagnosis::unavailable);
 		if (mongoProperties.database() == null && SameDatabaseCheck.findsMismatch(client.client(), application,
@@ -87,6 +91,20 @@ public final class MongoLockStoreAutoConfiguration {
 			throw MongoDiagnosis.mismatch(address.describe(), application.describe());
 		}
 		return store;
+	}
+
+	/** The driver reports refused connections as a timeout, which would be retried. */
+	private static void createIndex(MongoLockStore store, MongoClient client) {
+		try {
+			store.createIndex();
+		}
+		catch (LockStoreException ex) {
+			List<ServerDescription> servers = client.getClusterDescription().getServerDescriptions();
+			boolean refused = !servers.isEmpty() && servers.stream()
+				.map(ServerDescription::getException)
+				.allMatch((failure) -> failure != null && StartupRetry.isRefused(failure));
+			throw refused ? LockStoreException.nonRetryable(String.valueOf(ex.getMessage()), ex.getCause()) : ex;
+		}
 	}
 
 	@Bean("dev.distributedlock.storeAddress")

@@ -16,9 +16,12 @@
 package dev.distributedlock.store.redis.autoconfigure;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
+import dev.distributedlock.autoconfigure.store.StartupRetry;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
 import dev.distributedlock.internal.concurrent.DaemonThreads;
 import dev.distributedlock.internal.concurrent.Futures;
@@ -53,23 +56,46 @@ final class LocationCheck {
 	 */
 	static void run(LockRedisClient locks, boolean failFast) {
 		for (ApplicationClient peer : locks.origin().peers()) {
-			CompletableFuture<Boolean> differs = CompletableFuture
-				.supplyAsync(() -> differs(locks, peer), LocationCheck::startThread)
-				.orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-				.exceptionally((ex) -> {
-					logger.warn(
-							"Could not verify that distributed locks at {} use the same server and database as the "
-									+ "application's {}: {}",
-							locks.target(), peer.name(), RedisDiagnosis.reason(Futures.unwrap(ex)));
-					return false;
-				});
 			if (!failFast) {
-				Object ignored = differs.thenAccept((mismatch) -> log(mismatch, locks, peer));
+				Object ignored = start(locks, peer).orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+					.exceptionally((ex) -> skip(ex, locks, peer))
+					.thenAccept((mismatch) -> log(mismatch, locks, peer));
 			}
-			else if (differs.join()) {
+			else if (await(locks, peer)) {
 				throw RedisDiagnosis.mismatch(locks, peer);
 			}
 		}
+	}
+
+	private static CompletableFuture<Boolean> start(LockRedisClient locks, ApplicationClient peer) {
+		return CompletableFuture.supplyAsync(() -> differs(locks, peer), LocationCheck::startThread);
+	}
+
+	private static boolean await(LockRedisClient locks, ApplicationClient peer) {
+		AtomicReference<CompletableFuture<Boolean>> running = new AtomicReference<>();
+		try {
+			return new StartupRetry().run(() -> {
+				CompletableFuture<Boolean> check = running.get();
+				// A second check would only block another thread in the same client.
+				if (check == null || check.isCompletedExceptionally()) {
+					check = start(locks, peer);
+					running.set(check);
+				}
+				return check.copy().orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
+			}, /* attempts= */ 1, RedisDiagnosis::isMistake,
+					(failure) -> RedisDiagnosis.unavailable(locks.target(), locks.origin(), failure));
+		}
+		catch (StoreStartupException ex) {
+			return skip(Objects.requireNonNull(ex.getCause()), locks, peer);
+		}
+	}
+
+	private static boolean skip(Throwable failure, LockRedisClient locks, ApplicationClient peer) {
+		logger.warn(
+				"Could not verify that distributed locks at {} use the same server and database as the "
+						+ "application's {}: {}",
+				locks.target(), peer.name(), RedisDiagnosis.reason(Futures.unwrap(failure)));
+		return false;
 	}
 
 	private static boolean differs(LockRedisClient locks, ApplicationClient peer) {

@@ -24,6 +24,7 @@ import dev.distributedlock.LockStoreException;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
 import dev.distributedlock.internal.Causes;
 import dev.distributedlock.store.redis.autoconfigure.LockRedisClient.Origin;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.NestedExceptionUtils;
@@ -149,7 +150,12 @@ final class RedisDiagnosis {
 				failure);
 	}
 
-	private static Finding finding(Throwable failure) {
+	/** Returns whether a failure has a cause that a slow JVM cannot explain. */
+	static boolean isMistake(Throwable failure) {
+		return !isTimeout(failure) && mistake(failure) != null;
+	}
+
+	private static @Nullable Finding mistake(Throwable failure) {
 		if (Causes.mention(failure, "WRONGPASS")) {
 			return new Finding("the server rejected the user name or the password (WRONGPASS).",
 					"Check 'spring.data.redis.username' and 'spring.data.redis.password', or the user information "
@@ -201,6 +207,14 @@ final class RedisDiagnosis {
 			return new Finding("the server closed the connection before the login was complete.",
 					"Check the user name and the password, whether the server requires TLS, and that it is a Redis "
 							+ "server.");
+		}
+		return null;
+	}
+
+	private static Finding finding(Throwable failure) {
+		Finding mistake = mistake(failure);
+		if (mistake != null) {
+			return mistake;
 		}
 		if (isTimeout(failure)) {
 			return new Finding("there was no response in time.",

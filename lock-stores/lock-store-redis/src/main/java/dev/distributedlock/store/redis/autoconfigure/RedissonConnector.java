@@ -26,6 +26,7 @@ import dev.distributedlock.autoconfigure.settings.InstanceName;
 import dev.distributedlock.autoconfigure.store.ConfiguredValues;
 import dev.distributedlock.autoconfigure.store.ExitWatcher;
 import dev.distributedlock.autoconfigure.store.LockClient;
+import dev.distributedlock.autoconfigure.store.StartupRetry;
 import dev.distributedlock.store.redis.ManagedStore;
 import dev.distributedlock.store.redis.ManagedStore.Marker;
 import dev.distributedlock.store.redis.RecoveryOptions;
@@ -116,14 +117,11 @@ final class RedissonConnector {
 	private LockRedisClient connect(RedissonTarget target, Origin origin) {
 		AtomicBoolean restarted = new AtomicBoolean();
 		Supplier<RedissonClient> clients = () -> {
-			try {
-				return RedissonApi.create(restarted.getAndSet(true)
-						? new Config(target.config()).setLazyInitialization(true) : target.config(),
-						ExitWatcher::markCurrentThread);
-			}
-			catch (RuntimeException ex) {
-				throw RedisDiagnosis.unavailable(target.description(), origin, ex);
-			}
+			Config config = restarted.getAndSet(true) ? new Config(target.config()).setLazyInitialization(true)
+					: target.config();
+			return new StartupRetry().run(() -> RedissonApi.create(config, ExitWatcher::markCurrentThread),
+					/* attempts= */ 1, RedisDiagnosis::isMistake,
+					(failure) -> RedisDiagnosis.unavailable(target.description(), origin, failure));
 		};
 		ManagedStore store = checkingProperties(() -> RedissonLockStore.managed(clients,
 				(client) -> LockClient.closeInTime(() -> client.shutdown(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS)),

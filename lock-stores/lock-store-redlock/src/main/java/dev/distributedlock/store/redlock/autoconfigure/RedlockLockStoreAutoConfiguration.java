@@ -18,6 +18,7 @@ package dev.distributedlock.store.redlock.autoconfigure;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
@@ -25,6 +26,7 @@ import dev.distributedlock.Ticker;
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.store.ConditionalOnLockStore;
 import dev.distributedlock.autoconfigure.store.ExitWatcher;
+import dev.distributedlock.autoconfigure.store.StartupRetry;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.internal.Causes;
@@ -32,6 +34,7 @@ import dev.distributedlock.store.redis.RedissonApi;
 import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.store.redlock.RedlockLockStore;
 import io.netty.channel.ConnectTimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.redisson.api.RedissonClient;
 import org.redisson.client.RedisTimeoutException;
 import org.slf4j.Logger;
@@ -65,7 +68,7 @@ public final class RedlockLockStoreAutoConfiguration {
 	/**
 	 * Matches how long a connection pool waits for an unresponsive database by default.
 	 */
-	private static final long MAX_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+	private static final Duration MAX_SILENCE = Duration.ofSeconds(30);
 
 	@Bean("dev.distributedlock.redlockServers")
 	@Lazy
@@ -84,37 +87,50 @@ public final class RedlockLockStoreAutoConfiguration {
 		return store;
 	}
 
+	private static void check(RedlockLockStore store, RedlockProperties redlock) {
+		Duration period = redlock.storeTimeout().multipliedBy(10);
+		AtomicBoolean timedOut = new AtomicBoolean();
+		if (!redlock.failFast()) {
+			Throwable problem = awaitMajority(store, period, timedOut);
+			if (problem != null) {
+				logger.warn("{}. Locks cannot be acquired until a majority can vote", problem.getMessage());
+			}
+			return;
+		}
+		// A period with a timeout is repeated, because this machine may have been too
+		// busy to process the responses.
+		new StartupRetry().run(() -> {
+			Throwable problem = awaitMajority(store, period, timedOut);
+			if (problem != null) {
+				throw problem;
+			}
+			return store;
+		}, Math.max(2, MAX_SILENCE.dividedBy(period)), (failure) -> !timedOut.get(), (failure) -> {
+			store.close();
+			return RedlockDiagnosis.unavailable(redlock, failure);
+		});
+	}
+
 	/**
 	 * The first probe of a server may run before the server has reported its uptime, so
-	 * the probe is retried for a while. That period begins when the servers stop timing
-	 * out, because this machine may be too busy during startup to process their responses
-	 * in time. The last attempt starts after the period has ended, because a pause on
-	 * this machine looks like unresponsive servers.
+	 * the probe is retried for a period. The last attempt starts after the period has
+	 * ended, because a pause on this machine looks like unresponsive servers.
 	 */
-	private static void check(RedlockLockStore store, RedlockProperties redlock) {
-		Duration timeout = redlock.storeTimeout().multipliedBy(10);
+	private static @Nullable Throwable awaitMajority(RedlockLockStore store, Duration period, AtomicBoolean timedOut) {
 		Ticker clock = Ticker.system();
-		long start = clock.nanos();
-		long end = start + timeout.toNanos();
-		long begun;
-		Throwable problem;
-		do {
-			begun = clock.nanos();
-			problem = StoreProbe.problem(store, timeout);
-			if (problem == null) {
-				return;
+		long end = clock.nanos() + period.toNanos();
+		timedOut.set(false);
+		while (true) {
+			long begun = clock.nanos();
+			Throwable problem = StoreProbe.problem(store, period);
+			if (problem != null && isSilence(problem)) {
+				timedOut.set(true);
 			}
-			if (redlock.failFast() && isSilence(problem) && begun - start < MAX_SILENCE_NANOS) {
-				end = begun + timeout.toNanos();
+			if (problem == null || begun - end >= 0) {
+				return problem;
 			}
 			LockSupport.parkNanos(RETRY_NANOS);
 		}
-		while (begun - end < 0);
-		if (redlock.failFast()) {
-			store.close();
-			throw RedlockDiagnosis.unavailable(redlock, problem);
-		}
-		logger.warn("{}. Locks cannot be acquired until a majority can vote", problem.getMessage());
 	}
 
 	private static boolean isSilence(Throwable problem) {
