@@ -15,15 +15,23 @@
  */
 package dev.distributedlock.autoconfigure.store;
 
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import dev.distributedlock.Ticker;
 import dev.distributedlock.internal.Causes;
@@ -62,18 +70,27 @@ public final class StartupRetry {
 
 	private static final Duration MAX_INTERVAL = Duration.ofSeconds(4);
 
+	private static final int REFUSAL_TIMEOUT_MILLIS = 500;
+
 	private final Ticker ticker;
 
 	private final LongSupplier loadedClasses;
 
 	private final LongConsumer pause;
 
+	private final List<InetSocketAddress> servers;
+
 	/** Creates an instance that observes this JVM. */
 	public StartupRetry() {
-		this(Ticker.system(), StartupRetry::loadedClasses, LockSupport::parkNanos);
+		this(List.of());
 	}
 
-	StartupRetry(Ticker ticker, LongSupplier loadedClasses, LongConsumer pause) {
+	StartupRetry(List<InetSocketAddress> servers) {
+		this(Ticker.system(), StartupRetry::loadedClasses, LockSupport::parkNanos, servers);
+	}
+
+	StartupRetry(Ticker ticker, LongSupplier loadedClasses, LongConsumer pause, List<InetSocketAddress> servers) {
+		this.servers = servers;
 		this.ticker = ticker;
 		this.loadedClasses = loadedClasses;
 		this.pause = pause;
@@ -105,7 +122,7 @@ public final class StartupRetry {
 				long now = this.ticker.nanos();
 				long loaded = this.loadedClasses.getAsLong() - classes;
 				int threshold = (now - begun < LONG_ATTEMPT.toNanos()) ? MIN_CLASSES : MIN_CLASSES_OF_LONG_ATTEMPT;
-				boolean slow = loaded >= threshold && !isRefused(ex);
+				boolean slow = loaded >= threshold && !isRefused(ex) && !allServersRefuse();
 				if (slow && now - start < LIMIT.toNanos()) {
 					last = Math.max(last, attempt + RETRIES);
 				}
@@ -136,6 +153,32 @@ public final class StartupRetry {
 		// Netty and the JDK's HTTP client also use this exception for a timeout.
 		return Causes.anyMatch(failure, (cause) -> cause instanceof ConnectException
 				&& !String.valueOf(cause.getMessage()).contains("timed out"));
+	}
+
+	private boolean allServersRefuse() {
+		return !this.servers.isEmpty() && this.servers.stream().allMatch(StartupRetry::refuses);
+	}
+
+	private static boolean refuses(InetSocketAddress server) {
+		try {
+			// A name such as localhost may have an address on which the server does not
+			// listen.
+			return Stream.of(InetAddress.getAllByName(server.getHostString()))
+				.allMatch((address) -> refuses(address, server.getPort()));
+		}
+		catch (UnknownHostException ex) {
+			return false;
+		}
+	}
+
+	private static boolean refuses(InetAddress address, int port) {
+		try (Socket socket = new Socket()) {
+			socket.connect(new InetSocketAddress(address, port), REFUSAL_TIMEOUT_MILLIS);
+			return false;
+		}
+		catch (IOException ex) {
+			return !(ex instanceof SocketTimeoutException);
+		}
 	}
 
 	private static StoreStartupException tooSlow(StoreStartupException failure, long nanos) {

@@ -15,7 +15,9 @@
  */
 package dev.distributedlock.autoconfigure.store;
 
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -76,6 +78,22 @@ public final class StoreProbe {
 	 */
 	public static void check(LockStore store, String target, boolean failFast, Duration budget, long attempts,
 			BiFunction<String, Throwable, StoreStartupException> diagnosis) {
+		check(store, target, failFast, budget, attempts, List.of(), diagnosis);
+	}
+
+	/**
+	 * Checks a new store whose client reports a refused connection as a timeout.
+	 * @param store the store
+	 * @param target the address of the store, without secrets
+	 * @param failFast whether the store must respond
+	 * @param budget how long to wait for each response
+	 * @param attempts the number of attempts if the JVM is not loading classes, or if all
+	 * servers refuse connections
+	 * @param servers the servers, empty if they are not known
+	 * @param diagnosis converts the address and the failure to the exception to throw
+	 */
+	public static void check(LockStore store, String target, boolean failFast, Duration budget, long attempts,
+			List<InetSocketAddress> servers, BiFunction<String, Throwable, StoreStartupException> diagnosis) {
 		if (!failFast) {
 			warn(store, target);
 			return;
@@ -86,7 +104,7 @@ public final class StoreProbe {
 				throw problem;
 			}
 			return store;
-		}, attempts, (failure) -> diagnosis.apply(target, failure));
+		}, attempts, servers, (failure) -> diagnosis.apply(target, failure));
 	}
 
 	/**
@@ -104,7 +122,7 @@ public final class StoreProbe {
 			require(store, () -> {
 				creation.run();
 				return store;
-			}, /* attempts= */ 1, (failure) -> diagnosis.apply(target, failure));
+			}, /* attempts= */ 1, List.of(), (failure) -> diagnosis.apply(target, failure));
 			return;
 		}
 		try {
@@ -116,8 +134,8 @@ public final class StoreProbe {
 	}
 
 	private static void require(LockStore store, StartupRetry.Step<?> step, long attempts,
-			Function<Throwable, StoreStartupException> diagnosis) {
-		new StartupRetry().run(step, attempts, StoreProbe::isPermanent, (failure) -> {
+			List<InetSocketAddress> servers, Function<Throwable, StoreStartupException> diagnosis) {
+		new StartupRetry(servers).run(step, attempts, StoreProbe::isPermanent, (failure) -> {
 			store.close();
 			return diagnosis.apply(failure);
 		});

@@ -15,8 +15,13 @@
  */
 package dev.distributedlock.autoconfigure.store;
 
+import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeoutException;
 
 import dev.distributedlock.LockStoreException;
@@ -36,6 +41,20 @@ class StartupRetryTests {
 	private long classes;
 
 	private int attempts;
+
+	private List<InetSocketAddress> servers = List.of();
+
+	@Test
+	void timeoutIsNotRetriedIfAllServersRefuseConnections() throws IOException {
+		InetSocketAddress closed = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+		this.servers = List.of(closed);
+		assertThat(failure(3, () -> timeOut(2, 200)).action()).isEqualTo("Check it.");
+		assertThat(this.attempts).isEqualTo(3);
+		try (ServerSocket open = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+			this.servers = List.of(closed, (InetSocketAddress) open.getLocalSocketAddress());
+			assertThat(run(3, () -> (this.attempts < 10) ? timeOut(2, 200) : "connected")).isEqualTo("connected");
+		}
+	}
 
 	@Test
 	void retriesWhileTheJvmLoadsClasses() {
@@ -119,7 +138,7 @@ class StartupRetryTests {
 
 	private String run(int regular, Step<String> step) {
 		StartupRetry retry = new StartupRetry(() -> this.elapsed.toNanos(), () -> this.classes,
-				(nanos) -> this.elapsed = this.elapsed.plusNanos(nanos));
+				(nanos) -> this.elapsed = this.elapsed.plusNanos(nanos), this.servers);
 		return retry.run(() -> {
 			this.attempts++;
 			return step.run();

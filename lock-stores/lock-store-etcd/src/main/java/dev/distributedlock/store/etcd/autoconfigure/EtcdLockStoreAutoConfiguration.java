@@ -15,7 +15,10 @@
  */
 package dev.distributedlock.store.etcd.autoconfigure;
 
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.store.ConditionalOnLockStore;
@@ -52,11 +55,13 @@ import org.springframework.core.env.Environment;
 @EnableConfigurationProperties({ DistributedLockProperties.class, EtcdLockStoreProperties.class })
 public final class EtcdLockStoreAutoConfiguration {
 
+	private static final String APPLICATION_CLUSTER = "the cluster of the application's Client bean";
+
 	@Bean("dev.distributedlock.etcdClient")
 	@Lazy
 	LockClient<Client> distributedLockEtcdClient(ObjectProvider<Client> clients, ObjectProvider<SslBundles> bundles,
 			EtcdLockStoreProperties properties, Environment environment) {
-		LockClient<Client> own = LockClient.ofTheApplication(clients, "the cluster of the application's Client bean");
+		LockClient<Client> own = LockClient.ofTheApplication(clients, APPLICATION_CLUSTER);
 		if (own != null) {
 			LockClient.warnIfReplaced("distributed-lock.etcd.endpoints", environment, own.target());
 			return own;
@@ -77,7 +82,7 @@ public final class EtcdLockStoreAutoConfiguration {
 		// Loading the client can take longer than the command timeout.
 		long attempts = 1 + budget.dividedBy(options.commandTimeout());
 		StoreProbe.check(store, client.target(), etcdProperties.failFast(), budget, attempts,
-				EtcdDiagnosis::unavailable);
+				servers(client, etcdProperties), EtcdDiagnosis::unavailable);
 		return store;
 	}
 
@@ -86,6 +91,19 @@ public final class EtcdLockStoreAutoConfiguration {
 	StoreAddress distributedLockStoreAddress(LockClient<Client> client, DistributedLockProperties properties,
 			EtcdLockStoreProperties etcdProperties) {
 		return () -> client.target() + ", prefix '" + options(properties, etcdProperties).prefix() + "'";
+	}
+
+	/** The application's own client does not reveal its endpoints. */
+	private static List<InetSocketAddress> servers(LockClient<Client> client, EtcdLockStoreProperties properties) {
+		if (client.target().equals(APPLICATION_CLUSTER)) {
+			return List.of();
+		}
+		return properties.endpoints()
+			.stream()
+			.map(URI::create)
+			.filter((endpoint) -> endpoint.getHost() != null && endpoint.getPort() > 0)
+			.map((endpoint) -> InetSocketAddress.createUnresolved(endpoint.getHost(), endpoint.getPort()))
+			.toList();
 	}
 
 	private static EtcdLockStoreOptions options(DistributedLockProperties properties,

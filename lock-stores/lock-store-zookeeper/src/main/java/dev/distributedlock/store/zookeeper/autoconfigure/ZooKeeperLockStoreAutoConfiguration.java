@@ -15,7 +15,9 @@
  */
 package dev.distributedlock.store.zookeeper.autoconfigure;
 
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
@@ -29,6 +31,7 @@ import dev.distributedlock.store.zookeeper.ZooKeeperLockStore;
 import dev.distributedlock.store.zookeeper.ZooKeeperLockStoreOptions;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.imps.CuratorFrameworkState;
+import org.apache.zookeeper.client.ConnectStringParser;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -87,7 +90,7 @@ public final class ZooKeeperLockStoreAutoConfiguration {
 		// Loading the client can take longer than the command timeout.
 		long attempts = 1 + budget.dividedBy(options.commandTimeout());
 		StoreProbe.check(store, client.target(), zookeeperProperties.failFast(), budget, attempts,
-				ZooKeeperDiagnosis::unavailable);
+				servers(client.client()), ZooKeeperDiagnosis::unavailable);
 		return store;
 	}
 
@@ -96,6 +99,17 @@ public final class ZooKeeperLockStoreAutoConfiguration {
 	StoreAddress distributedLockStoreAddress(LockClient<CuratorFramework> client, DistributedLockProperties properties,
 			ZooKeeperLockStoreProperties zookeeperProperties) {
 		return () -> client.target() + ", root '" + options(properties, zookeeperProperties).root() + "'";
+	}
+
+	private static List<InetSocketAddress> servers(CuratorFramework client) {
+		try {
+			return new ConnectStringParser(client.getZookeeperClient().getCurrentConnectionString())
+				.getServerAddresses();
+		}
+		catch (RuntimeException ex) {
+			// The check reports an ensemble that is invalid or not known yet.
+			return List.of();
+		}
 	}
 
 	private static ZooKeeperLockStoreOptions options(DistributedLockProperties properties,
