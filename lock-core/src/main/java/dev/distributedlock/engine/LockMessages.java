@@ -177,20 +177,26 @@ final class LockMessages {
 
 	/**
 	 * Logs that a lock is held for too long.
-	 * @param postponed the number of overdue holds of that name that are not logged yet
+	 * @param others the number of overdue holds of that name that are not logged yet
 	 */
-	static void overdue(CriticalSection section, int postponed, long now) {
+	static void overdue(CriticalSection section, int others, long now) {
 		DeclaringMethod method = section.request().options().declaredBy();
-		String name = section.request().name();
 		String message = "Lock " + section.describe() + " has been held for " + duration(section.heldFor(now))
 				+ ((method != null) ? " by " + method.location() : "") + ", and may be stuck. Its token is "
 				+ section.token + ", and it was acquired " + acquiredBy(section) + ". "
-				+ ((postponed > 0) ? "Further overdue locks with this name: " + postponed + ". " : "")
-				+ "If this duration is normal, raise distributed-lock.locks"
-				+ (name.matches("[a-z0-9-]+") ? "." + name : "[" + name + "]") + ".warn-after (now "
+				+ ((others > 0) ? "Further overdue locks with this name: " + others + ". " : "")
+				+ "If this duration is normal, raise " + warnAfterSetting(section.request().name()) + " (now "
 				+ duration(section.waiter.call.warnAfter()) + "). Otherwise see " + Guides.URL
 				+ "operations.md#a-lock-is-stuck";
 		logger.warn(LoggingListener.OVERDUE, message, HolderStackTrace.of(section));
+	}
+
+	/** Other names would need an escaping that depends on the property source. */
+	private static String warnAfterSetting(String name) {
+		if (name.matches("[a-z][a-z0-9-]*")) {
+			return "distributed-lock.locks." + name + ".warn-after";
+		}
+		return name.matches("[\\w./-]+") ? "distributed-lock.locks[" + name + "].warn-after" : "the lock's warnAfter";
 	}
 
 }

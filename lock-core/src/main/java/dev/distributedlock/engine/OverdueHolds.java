@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 
 /**
  * The sections that are held for longer than their {@code warnAfter}. Logs one warning
- * for each of them. Thread-safe.
+ * for each of them, or for all of one name and thread. Thread-safe.
  */
 final class OverdueHolds {
 
@@ -88,12 +88,16 @@ final class OverdueHolds {
 	private void warn(String name, long now, Queue<Runnable> effects) {
 		Queue<CriticalSection> ofName = Objects.requireNonNull(this.unreported.remove(name));
 		CriticalSection section = ofName.remove();
-		int postponed = ofName.size();
-		if (postponed > 0) {
+		int others = ofName.size();
+		// A call with many keys would repeat one stack trace, and delay those of other
+		// calls.
+		Thread thread = section.runningThread();
+		ofName.removeIf((other) -> thread != null && thread.equals(other.runningThread()));
+		if (!ofName.isEmpty()) {
 			this.unreported.put(name, ofName);
 		}
 		this.warnings.add(name);
-		effects.add(() -> section.logLater(() -> LockMessages.overdue(section, postponed, now)));
+		effects.add(() -> section.logLater(() -> LockMessages.overdue(section, others, now)));
 	}
 
 }

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 
 import dev.distributedlock.DeclaringMethod;
 import dev.distributedlock.LockLease;
+import dev.distributedlock.LockLeases;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
@@ -174,6 +175,17 @@ class OverdueHoldsTests {
 			leases.forEach(LockLease::close);
 			this.time.advance(Duration.ofMinutes(5));
 			assertThat(warnings(output)).hasSize(3);
+		}
+	}
+
+	@Test
+	void callWithManyKeysGetsOneWarning(CapturedOutput output) {
+		try (LockLeases ignored = this.locks
+			.acquireAll(IntStream.range(0, 50).mapToObj((i) -> LockRequest.of("order:pay", i)).toList())) {
+			this.time.advance(Duration.ofMinutes(10));
+			assertThat(warnings(output)).singleElement()
+				.asString()
+				.contains("with this name: 49", "the lock's warnAfter");
 		}
 	}
 
