@@ -25,6 +25,15 @@ public final class dev.distributedlock.DeadlockDetection extends java.lang.Enum<
   public static final dev.distributedlock.DeadlockDetection REPORT;
 }
 
+public final class dev.distributedlock.DeclaringMethod extends java.lang.Record {
+  public boolean scheduled();
+  public dev.distributedlock.DeclaringMethod(java.lang.String, boolean);
+  public final boolean equals(java.lang.Object);
+  public final int hashCode();
+  public final java.lang.String toString();
+  public java.lang.String location();
+}
+
 public abstract class dev.distributedlock.DistributedLockException extends java.lang.RuntimeException {
   protected dev.distributedlock.DistributedLockException(java.lang.String, java.lang.Throwable);
   protected dev.distributedlock.DistributedLockException(java.lang.String, java.lang.Throwable, java.lang.String);
@@ -268,9 +277,9 @@ public interface dev.distributedlock.LockOperations$ThrowingBody<T> {
 
 public final class dev.distributedlock.LockOptions {
   public boolean equals(java.lang.Object);
+  public dev.distributedlock.DeclaringMethod declaredBy();
   public dev.distributedlock.LockOptions orElse(dev.distributedlock.LockOptions);
   public dev.distributedlock.LockOptions withWaitLimit(java.time.Duration);
-  public dev.distributedlock.internal.DeclaringMethod declaredBy();
   public int hashCode();
   public java.lang.Boolean renew();
   public java.lang.Integer maxKeys();
@@ -289,7 +298,7 @@ public final class dev.distributedlock.LockOptions {
 
 public final class dev.distributedlock.LockOptions$Builder {
   public dev.distributedlock.LockOptions build();
-  public dev.distributedlock.LockOptions$Builder declaredBy(dev.distributedlock.internal.DeclaringMethod);
+  public dev.distributedlock.LockOptions$Builder declaredBy(dev.distributedlock.DeclaringMethod);
   public dev.distributedlock.LockOptions$Builder holdAtLeast(java.time.Duration);
   public dev.distributedlock.LockOptions$Builder leaseTime(java.time.Duration);
   public dev.distributedlock.LockOptions$Builder maxHold(java.time.Duration);
@@ -670,6 +679,7 @@ public class dev.distributedlock.store.DelegatingLockStore implements dev.distri
   protected dev.distributedlock.store.DelegatingLockStore(dev.distributedlock.store.LockStore);
   protected final dev.distributedlock.store.LockStore delegate();
   public dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener, dev.distributedlock.Ticker);
+  public dev.distributedlock.store.StoreSleep sleepState();
   public dev.distributedlock.store.StoreTraits traits();
   public java.lang.String name();
   public java.util.List<java.util.concurrent.CompletionStage<java.lang.Boolean>> renewAll(java.util.List<dev.distributedlock.store.RenewCommand>);
@@ -692,6 +702,7 @@ public interface dev.distributedlock.store.LockStore extends java.lang.AutoClose
   public abstract java.util.concurrent.CompletionStage<java.lang.Boolean> release(dev.distributedlock.LockKey, java.lang.String, long);
   public abstract java.util.concurrent.CompletionStage<java.lang.Boolean> renew(dev.distributedlock.LockKey, java.lang.String, long, java.time.Duration);
   public default dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener, dev.distributedlock.Ticker);
+  public default dev.distributedlock.store.StoreSleep sleepState();
   public default dev.distributedlock.store.StoreTraits traits();
   public default java.util.List<java.util.concurrent.CompletionStage<java.lang.Boolean>> renewAll(java.util.List<dev.distributedlock.store.RenewCommand>);
   public default java.util.concurrent.CompletionStage<dev.distributedlock.store.LockStore$Exchange> exchange(java.lang.String, long, dev.distributedlock.store.AcquireCommand);
@@ -867,6 +878,7 @@ public final class dev.distributedlock.store.etcd.EtcdLockStoreOptions extends j
 
 public final class dev.distributedlock.store.jdbc.JdbcLockStore implements dev.distributedlock.store.LockStore {
   public dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener, dev.distributedlock.Ticker);
+  public dev.distributedlock.store.StoreSleep sleepState();
   public dev.distributedlock.store.StoreTraits traits();
   public dev.distributedlock.store.jdbc.JdbcLockStore(javax.sql.DataSource);
   public dev.distributedlock.store.jdbc.JdbcLockStore(javax.sql.DataSource, dev.distributedlock.store.jdbc.JdbcLockStoreOptions);
@@ -1097,6 +1109,7 @@ public interface dev.distributedlock.store.record.RecordStore extends java.lang.
   public abstract java.util.concurrent.CompletionStage<java.util.Map<java.lang.String, dev.distributedlock.store.record.RecordStore$Stored>> list(java.lang.String, int);
   public abstract java.util.concurrent.CompletionStage<java.util.Map<java.lang.String, java.lang.Object>> probe();
   public default boolean expiresValues();
+  public default boolean listsInPages();
   public default int batchSize(dev.distributedlock.store.record.RecordStore$Swap$Type);
   public default int batchWindow();
   public default java.util.Optional<dev.distributedlock.store.record.WaitingRoom> waitingRoom();
@@ -1318,6 +1331,7 @@ public interface dev.distributedlock.store.tck.BatchedWritesContract extends dev
   public default void batchWhoseReplyIsLostIsNotReportedAsRejected();
   public default void busyAndInvalidKeysFailNoOtherCall();
   public default void fullBatchesWithTheLongestKeysAndValuesAreWritten();
+  public default void searchFindsEachLockOfANameOnSeveralPages();
 }
 
 public interface dev.distributedlock.store.tck.DeadlockContract extends dev.distributedlock.store.tck.StoreSubject {

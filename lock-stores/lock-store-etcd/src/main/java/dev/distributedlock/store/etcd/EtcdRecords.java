@@ -199,6 +199,11 @@ final class EtcdRecords implements RecordStore, WaitingRoom {
 	}
 
 	@Override
+	public boolean listsInPages() {
+		return true;
+	}
+
+	@Override
 	public CompletionStage<Map<String, Stored>> listAfter(String after, int limit) {
 		return list(name(after + '\0'),
 				GetOption.builder().withRange(OptionsUtil.prefixEndOf(name(""))).withLimit(limit).build());

@@ -214,6 +214,11 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 	}
 
 	@Override
+	public boolean listsInPages() {
+		return true;
+	}
+
+	@Override
 	public CompletionStage<Map<String, Stored>> listAfter(String after, int limit) {
 		return find(Filters.and(Filters.gt(MongoDocuments.ID, after), Filters.eq(MongoDocuments.FREE_SINCE, null)),
 				limit);

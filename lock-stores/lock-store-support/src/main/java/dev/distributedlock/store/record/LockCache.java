@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.store.record;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -50,6 +51,11 @@ final class LockCache {
 
 	/** Limits the unused locks that are remembered for the {@link Sweeper}. */
 	private static final int MAX_OBSERVED = 10_000;
+
+	/** A longer listing in one request could delay renewals until their leases expire. */
+	private static final int MAX_UNPAGED = 2500;
+
+	private static final int PAGE = 1000;
 
 	private static final int STREAKS_OF_FREE_LOCKS = 1_000;
 
@@ -163,15 +169,31 @@ final class LockCache {
 
 	private CompletionStage<Map<String, Stored>> values(@Nullable LockKey within, int limit) {
 		if (within == null) {
-			return this.calls.send((store) -> store.list("", limit));
+			return valuesStartingWith("", limit);
 		}
 		// A plain prefix match is not enough: 'orders2' also starts with 'orders'.
-		return this.calls.send((store) -> store.list(within.value() + ':', limit))
+		return valuesStartingWith(within.value() + ':', limit)
 			.thenCombine(this.calls.send((store) -> store.read(within)), (longer, itself) -> {
 				Map<String, Stored> all = new HashMap<>(longer);
 				all.put(within.value(), itself);
 				return all;
 			});
+	}
+
+	private CompletionStage<Map<String, Stored>> valuesStartingWith(String start, int limit) {
+		return (limit > MAX_UNPAGED && this.calls.store().listsInPages())
+				? pagesAfter(start, start, limit, new HashMap<>())
+				: this.calls.send((store) -> store.list(start, limit));
+	}
+
+	private CompletionStage<Map<String, Stored>> pagesAfter(String after, String start, int limit,
+			Map<String, Stored> found) {
+		return this.calls.send((store) -> store.listAfter(after, PAGE)).thenCompose((page) -> {
+			List<String> keys = page.keySet().stream().filter((key) -> key.startsWith(start)).toList();
+			keys.forEach((key) -> found.put(key, page.get(key)));
+			return (keys.size() < PAGE || found.size() >= limit) ? CompletableFuture.completedStage(found)
+					: pagesAfter(Collections.max(keys), start, limit, found);
+		});
 	}
 
 	private Map<LockKey, LockRecord> observe(Map<String, Stored> values) {

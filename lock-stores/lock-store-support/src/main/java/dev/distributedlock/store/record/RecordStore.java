@@ -108,6 +108,15 @@ public interface RecordStore extends AutoCloseable {
 	}
 
 	/**
+	 * Returns whether {@link #listAfter} reads only the values of its page. An operator's
+	 * search of all locks then uses it, so that other requests wait for one page at most.
+	 * @return {@code false} by default
+	 */
+	default boolean listsInPages() {
+		return false;
+	}
+
+	/**
 	 * Checks whether values can be written now.
 	 * @return details for operators, without secrets
 	 */

@@ -15,20 +15,24 @@
  */
 package dev.distributedlock.store.tck;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.StoredLock;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.record.RecordStore;
 import dev.distributedlock.store.record.RecordStore.Outcome;
 import dev.distributedlock.store.record.RecordStore.Stored;
@@ -102,6 +106,26 @@ public interface BatchedWritesContract extends StoreSubject {
 					.isEqualTo(stored.equals(swap.seen()) ? null : new Outcome(true, stored));
 			}
 		}
+	}
+
+	@Test
+	default void searchFindsEachLockOfANameOnSeveralPages() {
+		List<LockKey> orders = IntStream.range(0, 2100).mapToObj((order) -> LockKey.of("orders", order)).toList();
+		List<LockKey> keys = new ArrayList<>(orders);
+		keys.addAll(List.of(LockKey.of("orders2", 1), LockKey.of("stock", 1)));
+		for (int from = 0; from < keys.size(); from += 100) {
+			keys.stream()
+				.skip(from)
+				.limit(100)
+				.map((key) -> store()
+					.acquire(new AcquireCommand(key, newOwner(), "instance-1", Duration.ofMinutes(10), false)))
+				.toList()
+				.forEach(this::await);
+		}
+		LockStore other = otherInstance();
+		assertThat(await(other.list(LockKey.of("orders"), 50_000))).extracting(StoredLock::key)
+			.containsExactlyInAnyOrderElementsOf(orders);
+		assertThat(await(other.list(null, 50_000))).hasSameSizeAs(keys);
 	}
 
 	@Test

@@ -215,6 +215,11 @@ final class ZooKeeperRecords implements RecordStore, WaitingRoom {
 	}
 
 	@Override
+	public boolean listsInPages() {
+		return true;
+	}
+
+	@Override
 	public CompletionStage<Map<String, Stored>> listAfter(String after, int limit) {
 		return list((key) -> key.compareTo(after) > 0, limit);
 	}
