@@ -31,7 +31,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * ISO-8601 strings.
  *
  * @param name the name of the lock
- * @param key the identity of the lock or its fingerprint
+ * @param key the identity of the lock or its fingerprint, {@code null} if the name has
+ * keys and no holder is known
  * @param held whether the lock is held, {@code null} if the store does not report it or
  * could not be searched completely
  * @param holder the holder, {@code null} if there is none or it is unknown
@@ -39,10 +40,12 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param locks the held locks of the name, oldest first; {@code null} if the request
  * identifies one holder
  * @param truncated {@code true} if there may be further locks, otherwise {@code null}
+ * @param note why the result may be misleading, {@code null} if it is exact
  */
-record HolderDescriptor(String name, String key, @Nullable Boolean held, HolderDescriptor.@Nullable Holder holder,
-		@Nullable List<JobStatus> jobs, @Nullable List<LocksDescriptor.StoredLockDescriptor> locks,
-		@Nullable Boolean truncated) implements OperationResponseBody {
+record HolderDescriptor(String name, @Nullable String key, @Nullable Boolean held,
+		HolderDescriptor.@Nullable Holder holder, @Nullable List<JobStatus> jobs,
+		@Nullable List<LocksDescriptor.StoredLockDescriptor> locks, @Nullable Boolean truncated,
+		@Nullable String note) implements OperationResponseBody {
 
 	/**
 	 * The holder of a lock, as reported by the store.

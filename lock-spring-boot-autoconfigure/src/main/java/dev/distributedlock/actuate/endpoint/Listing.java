@@ -21,7 +21,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.distributedlock.LockHolder;
@@ -44,6 +46,10 @@ record Listing(List<StoredLock> locks, boolean truncated) {
 		Map<LockKey, StoredLock> all = new LinkedHashMap<>();
 		Stream.concat(this.locks.stream(), other.locks.stream()).forEach((lock) -> all.putIfAbsent(lock.key(), lock));
 		return new Listing(List.copyOf(all.values()), this.truncated || other.truncated);
+	}
+
+	Set<LockKey> keys() {
+		return this.locks.stream().map(StoredLock::key).collect(Collectors.toSet());
 	}
 
 	Listing filter(Predicate<LockKey> wanted) {

@@ -161,10 +161,9 @@ final class LockFinder {
 	}
 
 	/**
-	 * Returns the held locks of a name, oldest first.
-	 * @param instance the name of this instance, whose locks are known without a listing
+	 * Returns the locks of a name under which calls of this instance are running.
 	 */
-	Listing held(String name, String instance) {
+	Listing inUseHere(String name, String instance) {
 		Map<LockKey, List<LockHolder>> own = new HashMap<>();
 		for (Held held : this.monitor.held()) {
 			if (held.name().equals(name) && held.state() != LockMonitor.State.LOST && !Job.isClaim(held.key())) {
@@ -173,20 +172,32 @@ final class LockFinder {
 						.withMaxHolders(held.maxHolders()));
 			}
 		}
-		Listing found = search(name);
-		found.locks().forEach((lock) -> own.remove(lock.key()));
-		if (!found.truncated()) {
-			// The store is right about these: their holders may not have detected a
-			// revocation.
-			KnownNames names = names(name);
-			boolean unnamed = hasKeysWithoutName(name);
-			own.keySet().removeIf((key) -> unnamed || name.equals(names.nameOf(key)));
-		}
-		List<StoredLock> unlisted = own.entrySet()
+		return new Listing(own.entrySet()
 			.stream()
 			.map((lock) -> new StoredLock(lock.getKey(), lock.getValue(), List.of()))
-			.toList();
-		return found.and(new Listing(unlisted, /* truncated= */ false)).heldOldestFirst();
+			.toList(), /* truncated= */ false);
+	}
+
+	/**
+	 * Returns the locks of a name in the store, and this instance's where the listing
+	 * does not reach. Elsewhere the store decides: a holder may not have detected a
+	 * revocation.
+	 */
+	Listing held(String name, Listing own) {
+		Listing found = search(name);
+		boolean unnamed = hasKeysWithoutName(name);
+		List<LockKey> prefixes = prefixes(name);
+		return found
+			.and(own.filter((key) -> found.truncated() || (!unnamed && prefixes.stream().noneMatch(key::isWithin))));
+	}
+
+	/**
+	 * Returns whether locks of a name stay held after their calls, as far as is declared.
+	 */
+	boolean hasMinimumHoldTime(String name) {
+		return declared(name).stream()
+			.map((definition) -> this.settings.resolve(name, definition.options()).holdAtLeast())
+			.anyMatch((minimum) -> minimum != null && !minimum.isZero());
 	}
 
 	/**

@@ -22,7 +22,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -92,6 +91,8 @@ public final class LocksEndpoint {
 
 	private final LockFinder finder;
 
+	private final HolderLookup lookup;
+
 	/**
 	 * Creates an endpoint.
 	 * @param store the store
@@ -115,6 +116,8 @@ public final class LocksEndpoint {
 		this.showValues = Objects.requireNonNull(showValues, "'showValues' must not be null");
 		this.revocation = Objects.requireNonNull(revocation, "'revocation' must not be null");
 		this.finder = new LockFinder(monitor, settings, definitions, () -> jobs.get().size());
+		this.lookup = new HolderLookup(this.finder, monitor, this::jobsNamed, instance,
+				store.traits().has(StoreFeature.HOLDER));
 	}
 
 	/**
@@ -193,8 +196,8 @@ public final class LocksEndpoint {
 	RevocationDescriptor revoke(String name, long token, @Nullable String key, @Nullable String identity,
 			boolean showKeys, @Nullable String principal) {
 		LockAddress address = new LockAddress(name, key, identity);
-		LockKey lockKey = toRevoke(address, token);
-		String shown = shown(address, lockKey, showKeys);
+		LockKey lockKey = this.lookup.toRevoke(address, token);
+		String shown = this.lookup.shown(address, lockKey, display(showKeys));
 		// Without a key, the given name may itself be the key of a lock without a name.
 		KnownNames names = this.finder.names((key != null) ? name : null);
 		try {
@@ -206,48 +209,6 @@ public final class LocksEndpoint {
 		catch (UnsupportedOperationException ex) {
 			throw invalid(String.valueOf(ex.getMessage()), ex);
 		}
-	}
-
-	/** Different locks may have equal tokens, so a token alone never selects a lock. */
-	private LockKey toRevoke(LockAddress address, long token) {
-		Predicate<StoredLock> hasToken = (lock) -> lock.holders().stream().anyMatch((it) -> it.token() == token);
-		Listing found = find(address, hasToken);
-		List<StoredLock> locks = (found.locks().size() > 1) ? found.locks().stream().filter(hasToken).toList()
-				: found.locks();
-		if (locks.size() > 1) {
-			throw invalid("Several locks match and have this token. Specify the 'identity' of the lock", null);
-		}
-		if (locks.isEmpty() && found.truncated()) {
-			throw invalid(
-					"The store could not be searched completely for this fingerprint. "
-							+ "Send the request to the instance that holds the lock, or specify the value of the key",
-					null);
-		}
-		if (locks.isEmpty() && address.isNameOnly() && hasKeys(address.name())) {
-			throw invalid("This lock has keys. Add the 'key' that a GET request for this path lists", null);
-		}
-		return locks.isEmpty() ? address.keys(this.finder).get(0) : locks.get(0).key();
-	}
-
-	/** A real key may look like a fingerprint, so the literal meaning comes first. */
-	private Listing find(LockAddress address, Predicate<StoredLock> wanted) {
-		Listing literal = this.finder.lookUp(address.keys(this.finder));
-		String fingerprint = address.fingerprint();
-		return (fingerprint == null || literal.locks().stream().anyMatch(wanted)) ? literal
-				: literal.and(this.finder.withFingerprint(address.name(), fingerprint, wanted));
-	}
-
-	private boolean hasKeys(String name) {
-		return this.finder.declared(name).stream().anyMatch((definition) -> !definition.key().isEmpty());
-	}
-
-	/**
-	 * A fingerprint that was not found is repeated as it is, rather than hashed again.
-	 */
-	private static String shown(LockAddress address, LockKey key, boolean showKeys) {
-		String fingerprint = address.fingerprint();
-		return (fingerprint != null && key.value().endsWith(fingerprint)) ? address.name() + ':' + fingerprint
-				: display(showKeys).identity(address.name(), key);
 	}
 
 	LocksDescriptor locks(@Nullable Boolean cluster, @Nullable String name, @Nullable State state,
@@ -358,30 +319,7 @@ public final class LocksEndpoint {
 	}
 
 	HolderDescriptor holder(String name, @Nullable String key, @Nullable String identity, boolean showKeys) {
-		LockAddress address = new LockAddress(name, key, identity);
-		Listing exact = find(address, (lock) -> true);
-		boolean lists = address.isNameOnly() && mayHaveMoreHolders(name, exact);
-		Listing found = lists ? this.finder.held(name, Objects.requireNonNullElse(this.instance, "unnamed"))
-			.and(exact)
-			.heldOldestFirst()
-			.first(DEFAULT_LIMIT) : exact;
-		StoredLock first = found.locks().isEmpty() ? null : found.locks().get(0);
-		LockKey lockKey = (first != null) ? first.key() : address.keys(this.finder).get(0);
-		List<JobStatus> jobs = status(
-				jobsNamed(name).stream().filter((job) -> address.isNameOnly() || job.key().equals(lockKey)).toList(),
-				this.monitor::findHolder);
-		boolean known = first != null || (this.store.traits().has(StoreFeature.HOLDER) && !found.truncated());
-		return new HolderDescriptor(name, shown(address, lockKey, showKeys), known ? first != null : null,
-				(first != null) ? HolderDescriptor.Holder.firstOf(first) : null, jobs.isEmpty() ? null : jobs,
-				lists ? describe(found.locks(), /* state= */ null, /* sorted= */ false, this.finder.names(name),
-						display(showKeys)) : null,
-				found.truncated() ? true : null);
-	}
-
-	/** A listing is expensive, and a job or a leader needs none. */
-	private boolean mayHaveMoreHolders(String name, Listing exact) {
-		int holders = exact.locks().stream().mapToInt((lock) -> 1 + lock.holders().get(0).others()).sum();
-		return hasKeys(name) || holders > 1 || (holders == 0 && this.finder.declared(name).isEmpty());
+		return this.lookup.holder(new LockAddress(name, key, identity), display(showKeys));
 	}
 
 	private static LockKeyDisplay display(boolean showKeys) {

@@ -110,7 +110,12 @@ class StuckLockTests {
 					for (Consumer<Runnable> call : calls) {
 						assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> call.accept(() -> {
 							String name = LockContext.current().name();
-							HolderDescriptor shown = endpoint.holder(name, null, null);
+							assertThat(endpoint.holder(name, null, null).held()).isNotEqualTo(false);
+							// Only its own instance knows which key without a name
+							// belongs to a method.
+							HolderDescriptor shown = (name.equals("Shop.unnamed") ? stuck.getBean(LocksEndpoint.class)
+									: endpoint)
+								.holder(name, null, null);
 							assertThat(shown.held()).as(name).isTrue();
 							assertThat(endpoint.locks(true, name, null, null, null).stored()).as(name).hasSize(1);
 							assertThat(endpoint.holder(name, shown.key(), null).holder()).isEqualTo(shown.holder());
@@ -145,6 +150,35 @@ class StuckLockTests {
 				assertThat(endpoint.revoke("orders", tokens.get(i), fingerprint(keys.get(i)), null).revoked()).isTrue();
 			}
 		});
+	}
+
+	@Test
+	void lockOfOtherCodeIsNotAttributedToAMethodWithoutAName() {
+		LockKey other = LockKey.of("migration");
+		hold(other);
+		withEndpoint((endpoint) -> {
+			HolderDescriptor shown = endpoint.holder("Shop.unnamed", null, null);
+			assertThat(shown).hasAllNullFieldsOrPropertiesExcept("name", "locks", "note");
+			assertThat(shown.note()).contains("holder's log");
+			assertThat(shown.locks()).extracting(StoredLockDescriptor::key).containsExactly(fingerprint(other));
+		});
+	}
+
+	@Test
+	void runningCallIsListedBeforeLocksThatOnlyAMinimumHoldTimeKeeps() {
+		IntStream.range(0, 150).forEach((order) -> hold(LockKey.of("orders", order)));
+		this.instance.withPropertyValues("distributed-lock.locks.orders.hold-at-least=1h")
+			.run((context) -> context.getBean(Shop.class).pay("alice", () -> {
+				HolderDescriptor shown = context.getBean(LocksEndpoint.class).holder("orders", null, null);
+				assertThat(shown.key()).isEqualTo("orders:sha256/8314733e");
+				assertThat(shown.note()).contains("holdAtLeast");
+			}));
+	}
+
+	@Test
+	void nameThatIsDeclaredWithoutAKeyAlsoListsTheKeysOfOtherCode() {
+		hold(LockKey.of("stock", 42));
+		withEndpoint((endpoint) -> assertThat(endpoint.holder("stock", null, null).held()).isTrue());
 	}
 
 	@Test
@@ -254,6 +288,10 @@ class StuckLockTests {
 		@DistributedLock(name = "invoices", key = "#{#customer}/#{#number}")
 		public void bill(String customer, long number, Runnable work) {
 			work.run();
+		}
+
+		@DistributedLock(name = "stock")
+		public void count() {
 		}
 
 		@DistributedLock(key = "#id")
