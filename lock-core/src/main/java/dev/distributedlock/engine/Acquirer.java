@@ -187,9 +187,12 @@ final class Acquirer implements LockBatches.Factory {
 				waiter.decided().thenRun(leaveInTime(waiter));
 			}
 			this.deadlocks.watch(waiter, held);
-			waiter.decided()
-				.thenApplyAsync((outcome) -> report(waiter, outcome), this.callers)
+			// The chain is complete before the outcome enters it. Otherwise the caller's
+			// actions could run here, and block the calls that waited for a wake-up.
+			CompletableFuture<WaitOutcome> decided = new CompletableFuture<>();
+			var ignored = decided.thenApplyAsync((outcome) -> report(waiter, outcome), this.callers)
 				.whenComplete((lease, failure) -> end(waiter, lease, failure, held, result));
+			waiter.decided().thenAccept(decided::complete);
 		}
 		catch (Throwable ex) {
 			waiter.abandoned = true;

@@ -16,6 +16,7 @@
 package dev.distributedlock.engine;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -88,6 +89,22 @@ class WakeUpGateTests {
 			.toList();
 		wakeUpSlowly();
 		calls.forEach((call) -> Registries.granted(call).close());
+	}
+
+	@Test
+	void callbacksMayBlockBecauseNoneRunsOnTheThreadThatBeginsTheCalls() {
+		var calls = IntStream.range(0, 2000)
+			.mapToObj((i) -> this.registry.acquireAsync(ORDER.holdAtLeast(Duration.ofMinutes(1)))
+				.handle((lease, failure) -> {
+					Optional.ofNullable(lease).ifPresent(LockLease::close);
+					return StackWalker.getInstance()
+						.walk((frames) -> frames
+							.anyMatch((frame) -> frame.getClassName().equals(WakeUpGate.class.getName())));
+				})
+				.toCompletableFuture())
+			.toList();
+		wakeUpSlowly();
+		calls.forEach((call) -> assertThat(call).succeedsWithin(PATIENCE).isEqualTo(false));
 	}
 
 	@Test
