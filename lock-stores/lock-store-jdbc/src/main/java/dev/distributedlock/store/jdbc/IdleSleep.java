@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class IdleSleep implements StoreSleep {
 
 	/*-
-	 * Each command is a use, and so is each heartbeat of a registry with holders or waiters.
+	 * Commands other than releases are uses, as are heartbeats of a registry with holders or waiters.
 	 * Checks without a use are counted instead of time, so a pause of the JVM is not idleness.
 	 *
 	 * The store falls asleep only if its last login has succeeded. It thus keeps a connection

@@ -249,7 +249,10 @@ public final class JdbcLockStore implements LockStore {
 	@Override
 	public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
 		this.subscribers.waitsNoLonger(owner);
-		return submit(new Release(key, owner, token));
+		Release release = new Release(key, owner, token);
+		// Not a use: a lock with a minimum hold time is released long after its holder
+		// has left.
+		return this.sleep.isAsleep() ? submit(release) : this.commands.submit(release);
 	}
 
 	@Override

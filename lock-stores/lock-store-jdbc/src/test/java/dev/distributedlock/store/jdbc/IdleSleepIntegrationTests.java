@@ -133,6 +133,15 @@ class IdleSleepIntegrationTests {
 	}
 
 	@Test
+	void minimumHoldTimesThatEndOneAfterAnotherDoNotKeepTheStoreAwake() {
+		start(Database.POSTGRESQL, Duration.ofSeconds(2));
+		for (int seconds = 1; seconds < 3 * PATIENCE.toSeconds(); seconds++) {
+			this.registry.acquire(LockRequest.of("mail", seconds).holdAtLeast(Duration.ofSeconds(seconds))).close();
+		}
+		awaitSleep();
+	}
+
+	@Test
 	void tableIsPurgedAfterTheStartupCheck() {
 		start(Database.POSTGRESQL, Duration.ofHours(1));
 		lock();

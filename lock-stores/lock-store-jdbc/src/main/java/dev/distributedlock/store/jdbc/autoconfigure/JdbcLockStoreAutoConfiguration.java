@@ -74,13 +74,17 @@ public final class JdbcLockStoreAutoConfiguration {
 	@Bean("dev.distributedlock.dataSource")
 	@Lazy
 	LockDataSource distributedLockDataSource(ObjectProvider<DataSource> dataSources, ListableBeanFactory beans,
-			ObjectProvider<DataSourcePoolMetadataProvider> pools, JdbcLockStoreProperties jdbcProperties) {
+			ObjectProvider<DataSourcePoolMetadataProvider> pools, JdbcLockStoreProperties jdbcProperties,
+			Environment environment) {
 		String url = jdbcProperties.url();
 		if (StringUtils.hasText(url)) {
 			if (!url.startsWith("jdbc:")) {
 				throw JdbcDiagnosis.notAJdbcUrl();
 			}
-			return LockDataSource.at(url, jdbcProperties.username(), jdbcProperties.password());
+			// The property is read, because this store must not depend on a DataSource
+			// bean.
+			boolean sleeps = "0".equals(environment.getProperty("spring.datasource.hikari.minimum-idle"));
+			return LockDataSource.at(url, jdbcProperties.username(), jdbcProperties.password(), sleeps);
 		}
 		if (StringUtils.hasText(jdbcProperties.username()) || StringUtils.hasText(jdbcProperties.password())) {
 			throw JdbcDiagnosis.credentialsWithoutUrl();

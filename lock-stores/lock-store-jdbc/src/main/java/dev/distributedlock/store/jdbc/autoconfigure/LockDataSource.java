@@ -140,10 +140,10 @@ final class LockDataSource {
 	}
 
 	/** Returns the connections to a database that is configured for locks. */
-	static LockDataSource at(String url, @Nullable String username, @Nullable String password) {
+	static LockDataSource at(String url, @Nullable String username, @Nullable String password, boolean sleeps) {
 		Address address = new Address(url, username, password);
-		return new LockDataSource(new Own(address, () -> Optional.of(address),
-				/* application= */ null, /* sleeps= */ true), url, Integer.MAX_VALUE,
+		return new LockDataSource(
+				new Own(address, () -> Optional.of(address), /* application= */ null, sleeps), url, Integer.MAX_VALUE,
 				/* application= */ null);
 	}
 
