@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.store.record;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -56,6 +58,8 @@ final class LockCache {
 	private static final int MAX_UNPAGED = 2500;
 
 	private static final int PAGE = 1000;
+
+	private static final int DESCRIBED_PER_STEP = 250;
 
 	private static final int STREAKS_OF_FREE_LOCKS = 1_000;
 
@@ -156,15 +160,22 @@ final class LockCache {
 	}
 
 	CompletionStage<List<StoredLock>> list(@Nullable LockKey within, int limit) {
-		return whileOpen(() -> values(within, limit).thenApply((values) -> {
-			long now = this.calls.now().micros();
-			return observe(values).entrySet()
-				.stream()
-				.filter((lock) -> !lock.getValue().isFree(now))
-				.limit(limit)
-				.map((lock) -> lock.getValue().describe(lock.getKey(), now))
-				.toList();
-		}));
+		return whileOpen(() -> values(within, limit)
+			.thenCompose((values) -> describe(values.entrySet().iterator(), limit, new ArrayList<>())));
+	}
+
+	/** Works in steps, because acquisitions and renewals need the same thread. */
+	private CompletionStage<List<StoredLock>> describe(Iterator<Map.Entry<String, Stored>> values, int limit,
+			List<StoredLock> found) {
+		for (int i = 0; i < DESCRIBED_PER_STEP; i++) {
+			if (!values.hasNext() || found.size() >= limit) {
+				return CompletableFuture.completedStage(List.copyOf(found));
+			}
+			Map.Entry<String, Stored> value = values.next();
+			describe(value.getKey(), value.getValue()).ifPresent(found::add);
+		}
+		return CompletableFuture.completedStage(values)
+			.thenComposeAsync((rest) -> describe(rest, limit, found), this.calls);
 	}
 
 	private CompletionStage<Map<String, Stored>> values(@Nullable LockKey within, int limit) {
@@ -196,19 +207,18 @@ final class LockCache {
 		});
 	}
 
-	private Map<LockKey, LockRecord> observe(Map<String, Stored> values) {
-		Map<LockKey, LockRecord> found = new HashMap<>();
-		values.forEach((text, stored) -> {
-			try {
-				LockKey key = LockKey.parse(text);
-				found.put(key, observe(key, stored));
-			}
-			catch (LockStoreException | InvalidLockKeyException ex) {
-				// A value written by another program or version must not hide the other
-				// locks.
-			}
-		});
-		return found;
+	private Optional<StoredLock> describe(String text, Stored stored) {
+		try {
+			long now = this.calls.now().micros();
+			LockKey key = LockKey.parse(text);
+			LockRecord lock = observe(key, stored);
+			return lock.isFree(now) ? Optional.empty() : Optional.of(lock.describe(key, now));
+		}
+		catch (LockStoreException | InvalidLockKeyException ex) {
+			// A value written by another program or version must not hide the other
+			// locks.
+			return Optional.empty();
+		}
 	}
 
 	private void forgetUnused() {
