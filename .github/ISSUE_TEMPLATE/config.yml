@@ -4,5 +4,5 @@ contact_links:
     url: https://github.com/distributed-lock/lock-spring-boot-starter/security/advisories/new
     about: Please report it privately.
   - name: Questions and answers
-    url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/faq.md
+    url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/troubleshooting.md
     about: Your question may already be answered in the FAQ.

@@ -61,7 +61,7 @@
 		<dependency>
 			<groupId>com.fasterxml.jackson.core</groupId>
 			<artifactId>jackson-annotations</artifactId>
-			<!-- As docs/compatibility.md advises: that of Spring Boot 3.5.0 is too old for Jackson 3. -->
+			<!-- As docs/reference/compatibility.md advises: that of Spring Boot 3.5.0 is too old for Jackson 3. -->
 			<version>2.21</version>
 			<scope>test</scope>
 		</dependency>

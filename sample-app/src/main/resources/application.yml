@@ -167,7 +167,7 @@ distributed-lock:
   consul:
     url: http://127.0.0.1:8500
 ---
-# Locks in Leases, with the Role from docs/stores/kubernetes.md. A pod needs nothing else. Outside a cluster, run "kubectl proxy" and add
+# Locks in Leases, with the Role from docs/reference/stores/kubernetes.md. A pod needs nothing else. Outside a cluster, run "kubectl proxy" and add
 # --distributed-lock.kubernetes.url=http://127.0.0.1:8001 --distributed-lock.kubernetes.namespace=default
 spring:
   config:

@@ -187,7 +187,7 @@ final class LockMessages {
 				+ ((others > 0) ? "Further overdue locks with this name: " + others + ". " : "")
 				+ "If this duration is normal, raise " + warnAfterSetting(section.request().name()) + " (now "
 				+ duration(section.waiter.call.warnAfter()) + "). Otherwise see " + Guides.URL
-				+ "operations.md#a-lock-is-stuck";
+				+ "reference/observability.md#a-lock-is-stuck";
 		logger.warn(LoggingListener.OVERDUE, message, HolderStackTrace.of(section));
 	}
 

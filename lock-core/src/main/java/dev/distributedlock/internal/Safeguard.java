@@ -65,7 +65,7 @@ public final class Safeguard {
 	 */
 	public void failed(@Nullable Throwable failure) {
 		if (!this.warned.getAndSet(true)) {
-			logger.warn("{}. If another library was upgraded, compare its version with {}compatibility.md",
+			logger.warn("{}. If another library was upgraded, compare its version with {}reference/compatibility.md",
 					this.consequence, Guides.URL, failure);
 		}
 	}

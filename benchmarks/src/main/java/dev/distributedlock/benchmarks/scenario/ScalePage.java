@@ -37,7 +37,7 @@ final class ScalePage {
 
 	static final Path DATA = Path.of("benchmarks/scale.csv");
 
-	static final Path PAGE = Path.of("docs/performance.md");
+	static final Path PAGE = Path.of("docs/reference/performance.md");
 
 	/** The store that is also measured with distinct keys, and has its own table. */
 	static final String MYSQL = "mysql";

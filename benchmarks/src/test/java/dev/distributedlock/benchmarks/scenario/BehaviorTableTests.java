@@ -35,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("merge")
 class BehaviorTableTests {
 
-	private static final Path PAGE = Path.of("..", "docs", "comparison.md");
+	private static final Path PAGE = Path.of("..", "docs", "migration/comparison.md");
 
 	@Test
 	void pageHasTheFaultsInTheSameOrder() throws IOException {

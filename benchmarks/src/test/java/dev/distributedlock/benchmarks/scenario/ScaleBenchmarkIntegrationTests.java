@@ -111,7 +111,7 @@ class ScaleBenchmarkIntegrationTests {
 	}
 
 	private String run(String store, String roundTrips) throws IOException, InterruptedException {
-		Files.createDirectories(this.root.resolve("docs"));
+		Files.createDirectories(this.root.resolve(ScalePage.PAGE).getParent());
 		Files.copy(Path.of("..").resolve(ScalePage.PAGE), this.root.resolve(ScalePage.PAGE));
 		Path output = this.root.resolve("output");
 		String commit = SlowDisk.isSupported(this.root) ? "3ms" : "0";

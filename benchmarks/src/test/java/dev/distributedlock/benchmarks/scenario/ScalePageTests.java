@@ -82,7 +82,7 @@ class ScalePageTests {
 	}
 
 	private Path copyPage() throws IOException {
-		Files.createDirectories(this.root.resolve("docs"));
+		Files.createDirectories(this.root.resolve(ScalePage.PAGE).getParent());
 		return Files.copy(PROJECT.resolve(ScalePage.PAGE), this.root.resolve(ScalePage.PAGE));
 	}
 

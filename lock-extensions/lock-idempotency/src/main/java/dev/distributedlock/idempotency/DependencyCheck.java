@@ -59,7 +59,7 @@ final class DependencyCheck implements ApplicationContextInitializer<Configurabl
 							+ "jackson-annotations than the application has: " + ex,
 					"Add a dependency on 'com.fasterxml.jackson.core:jackson-annotations:2.21' or later, which also "
 							+ "works with Jackson 2.19, and do not exclude 'tools.jackson.core:jackson-databind'. See "
-							+ Guides.URL + "compatibility.md#idempotent-and-jackson-2",
+							+ Guides.URL + "reference/compatibility.md#idempotent-and-jackson-2",
 					ex);
 		}
 	}

@@ -147,7 +147,8 @@ public final class IdempotencyAutoConfiguration {
 			throw new StoreStartupException(
 					"The results of idempotent calls cannot be stored in the application's database: "
 							+ ex.getMessage(),
-					"Create the table '" + results.name() + "' as shown in " + Guides.URL + "idempotency.md, or set "
+					"Create the table '" + results.name() + "' as shown in " + Guides.URL
+							+ "reference/idempotency.md, or set "
 							+ "'distributed-lock.jdbc.initialize-schema' to 'always'. If it is in another schema, "
 							+ "set '" + DatabaseSchema.PROPERTY
 							+ "'. If its columns differ from those in the script, drop it first. "

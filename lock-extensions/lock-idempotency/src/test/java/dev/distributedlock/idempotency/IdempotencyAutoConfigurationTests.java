@@ -104,7 +104,7 @@ class IdempotencyAutoConfigurationTests {
 		kept.withPropertyValues("distributed-lock.jdbc.initialize-schema=never").run((context) -> {
 			FailureAnalysis analysis = StartupFailure.analysis(context);
 			assertThat(analysis.getDescription()).containsIgnoringCase("idempotent_answer");
-			assertThat(analysis.getAction()).contains("docs/idempotency.md", "'distributed-lock.jdbc.schema'",
+			assertThat(analysis.getAction()).contains("docs/reference/idempotency.md", "'distributed-lock.jdbc.schema'",
 					"'distributed-lock.jdbc.initialize-schema' to 'always'");
 		});
 	}

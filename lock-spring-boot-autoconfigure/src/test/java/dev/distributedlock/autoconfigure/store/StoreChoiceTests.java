@@ -66,7 +66,7 @@ class StoreChoiceTests {
 				.hasMessageContaining("Distributed locks need the store 'kafka'"));
 	}
 
-	/** For locks in code, as docs/stores/moving.md shows. */
+	/** For locks in code, as docs/production/changing-stores.md shows. */
 	@Test
 	void secondRegistryDoesNotReplaceTheOneForAnnotations() {
 		this.runner

@@ -29,8 +29,9 @@ import org.springframework.transaction.support.TransactionTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests the pitfall described in {@code docs/transactions.md} and its remedy: what a
- * REPEATABLE READ transaction sees if it has read data before its lock was acquired.
+ * Tests the pitfall described in {@code docs/reference/transactions.md} and its remedy:
+ * what a REPEATABLE READ transaction sees if it has read data before its lock was
+ * acquired.
  */
 class SnapshotTests {
 

@@ -28,7 +28,7 @@ import dev.distributedlock.store.StoreFeature;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The table of stores in {@code docs/stores}, in each language.
+ * The table of stores in {@code docs/reference/stores}, in each language.
  */
 public final class StoreMatrix {
 
@@ -50,9 +50,9 @@ public final class StoreMatrix {
 			.filter((option) -> !store.traits().has(option.getKey()))
 			.map((option) -> '`' + option.getValue() + '`')
 			.toList();
-		assertThat(lastCell("docs/stores/README.md", store.name()))
+		assertThat(lastCell("docs/reference/stores/README.md", store.name()))
 			.isEqualTo(missing.isEmpty() ? "none" : String.join(", ", missing));
-		assertThat(lastCell("docs/stores/README.zh-CN.md", store.name()))
+		assertThat(lastCell("docs/reference/stores/README.zh-CN.md", store.name()))
 			.isEqualTo(missing.isEmpty() ? "无" : String.join("、", missing));
 	}
 

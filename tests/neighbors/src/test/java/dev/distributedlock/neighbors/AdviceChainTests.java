@@ -99,7 +99,7 @@ class AdviceChainTests {
 
 	@Test
 	void guideHasTheRecipe() {
-		assertThat(Path.of("../../docs/other-libraries.md")).content().contains(RECIPE);
+		assertThat(Path.of("../../docs/guides/other-libraries.md")).content().contains(RECIPE);
 	}
 
 	@ParameterizedTest

@@ -14,6 +14,6 @@
  * limitations under the License.
  */
 /**
- * Tests with the libraries that docs/other-libraries.md lists.
+ * Tests with the libraries that docs/guides/other-libraries.md lists.
  */
 package dev.distributedlock.neighbors;

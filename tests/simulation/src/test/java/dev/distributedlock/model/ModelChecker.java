@@ -30,7 +30,9 @@ import tlc2.TLC;
  */
 final class ModelChecker {
 
-	static final Path MODEL = Path.of(System.getProperty("basedir", "")).resolve("../../docs/model").toAbsolutePath();
+	static final Path MODEL = Path.of(System.getProperty("basedir", ""))
+		.resolve("../../docs/internals/model")
+		.toAbsolutePath();
 
 	// The longest run takes some minutes of CPU time; this limit is for runs that hang.
 	private static final int MINUTES = 30;

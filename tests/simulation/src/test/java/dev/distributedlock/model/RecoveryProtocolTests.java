@@ -29,7 +29,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that the recovery of Redis locks satisfies its properties in all states of the
  * model. {@link RecoveryProtocolBugsTests} shows that the properties can fail.
  */
-// The counts are in docs/model/README.md. A lower count means that the model no longer
+// The counts are in docs/internals/model/README.md. A lower count means that the model no
+// longer
 // covers the same behavior.
 @Tag("merge")
 class RecoveryProtocolTests {

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 /**
- * Checks the models in {@code docs/model}.
+ * Checks the models in {@code docs/internals/model}.
  */
 @NullMarked
 package dev.distributedlock.model;

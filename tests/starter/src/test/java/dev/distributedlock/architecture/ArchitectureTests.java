@@ -69,7 +69,8 @@ class ArchitectureTests {
 
 	@Test
 	void guideForStoreAuthorsNamesOnlyApi() throws IOException {
-		List<String> words = List.of(Files.readString(Path.of("../../docs/writing-a-store.md")).split("\\W+"));
+		List<String> words = List
+			.of(Files.readString(Path.of("../../docs/internals/writing-a-store.md")).split("\\W+"));
 		assertThat(LIBRARY)
 			.filteredOn((type) -> type.isTopLevelClass() && type.getSimpleName().matches("([A-Z][a-z]+){2,}")
 					&& words.contains(type.getSimpleName()))

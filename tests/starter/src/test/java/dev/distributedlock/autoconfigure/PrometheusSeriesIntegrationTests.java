@@ -170,7 +170,7 @@ class PrometheusSeriesIntegrationTests {
 	}
 
 	private ApplicationContextRunner withRecommendedBuckets() throws IOException {
-		String[] properties = read("docs/operations.md").lines()
+		String[] properties = read("docs/reference/observability.md").lines()
 			.filter((line) -> line.startsWith("management.metrics.distribution."))
 			.toArray(String[]::new);
 		assertThat(properties).isNotEmpty();

@@ -30,15 +30,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that {@code docs/annotation.md} and its translation begin with a table of all
- * attributes and their defaults.
+ * Tests that {@code docs/reference/annotation.md} and its translation begin with a table
+ * of all attributes and their defaults.
  */
 class AnnotationPageTests {
 
 	private static final Pattern ROW = Pattern.compile("(?m)^\\| (`\\w+`(?:(?:, |、)`\\w+`)*) \\| .+ \\| (.*)\\|$");
 
 	@ParameterizedTest
-	@ValueSource(strings = { "annotation.md", "annotation.zh-CN.md" })
+	@ValueSource(strings = { "reference/annotation.md", "reference/annotation.zh-CN.md" })
 	void tableHasAllAttributesWithTheirDefaults(String page) throws IOException {
 		Map<String, String> defaults = new TreeMap<>();
 		ROW.matcher(Files.readString(Path.of("../..", "docs", page)).split("\n## ")[0])

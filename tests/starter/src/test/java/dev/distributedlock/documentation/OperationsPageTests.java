@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that {@code docs/operations.md} names the log markers that users' alerts depend
- * on.
+ * Tests that {@code docs/reference/observability.md} names the log markers that users'
+ * alerts depend on.
  */
 class OperationsPageTests {
 
@@ -38,7 +38,7 @@ class OperationsPageTests {
 
 	@Test
 	void allMarkersAreDocumented() throws IOException {
-		String page = Files.readString(Path.of("../..", "docs", "operations.md"));
+		String page = Files.readString(Path.of("../..", "docs", "reference/observability.md"));
 		assertThat(MARKER.matcher(Files.readString(LOG)).results().map(MatchResult::group)).hasSizeGreaterThan(10);
 		assertThat(MARKER.matcher(Files.readString(LOG)).results().map((marker) -> '`' + marker.group(1) + '`'))
 			.allSatisfy((marker) -> assertThat(page).contains(marker));

@@ -65,8 +65,8 @@ class PagesTests {
 	@Test
 	void brokenLinkIsDetected() {
 		Path page = PROJECT.resolve("README.md");
-		assertThat(leads(page, "docs/fencing.md#limits")).isTrue();
-		assertThat(leads(page, "docs/fencing.md#no-such-heading")).isFalse();
+		assertThat(leads(page, "docs/guides/fencing.md#limits")).isTrue();
+		assertThat(leads(page, "docs/guides/fencing.md#no-such-heading")).isFalse();
 		assertThat(leads(page, "docs/no-such-page.md")).isFalse();
 	}
 

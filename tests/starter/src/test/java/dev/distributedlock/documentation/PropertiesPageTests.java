@@ -37,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that all properties are documented with their defaults: those of a store on its
- * own page, all others in the tables of {@code docs/properties.md}.
+ * own page, all others in the tables of {@code docs/reference/properties.md}.
  */
 class PropertiesPageTests {
 
@@ -50,7 +50,7 @@ class PropertiesPageTests {
 
 	@Test
 	void tablesHaveAllPropertiesWithTheirDefaults() throws IOException {
-		Map<String, String> rows = ROW.matcher(Files.readString(DOCS.resolve("properties.md")))
+		Map<String, String> rows = ROW.matcher(Files.readString(DOCS.resolve("reference/properties.md")))
 			.results()
 			.collect(Collectors.toMap((row) -> row.group(1), (row) -> row.group(2).trim(), (one, other) -> one,
 					TreeMap::new));
@@ -79,7 +79,7 @@ class PropertiesPageTests {
 
 	private static Path page(String property) {
 		var store = STORE.matcher(property);
-		Path page = store.matches() ? DOCS.resolve("stores").resolve(store.group(1) + ".md") : null;
+		Path page = store.matches() ? DOCS.resolve("reference/stores").resolve(store.group(1) + ".md") : null;
 		return (page != null && Files.exists(page)) ? page : null;
 	}
 

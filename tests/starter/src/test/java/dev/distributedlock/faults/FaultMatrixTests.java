@@ -37,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class FaultMatrixTests {
 
-	private static final Path TABLE = Path.of("../..", "docs", "faults.md");
+	private static final Path TABLE = Path.of("../..", "docs", "reference/faults.md");
 
 	private static final Pattern REFERENCE = Pattern.compile("`(\\w+)#(\\w+)`");
 

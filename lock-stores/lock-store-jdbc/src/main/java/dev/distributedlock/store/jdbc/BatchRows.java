@@ -93,7 +93,7 @@ final class BatchRows {
 			if (!this.rejected.getAndSet(true)) {
 				logger.warn("The database, or an SQL firewall, rejects the statements for several locks at once: {}. "
 						+ "Locks use single statements from now on, so fewer can be acquired per second. See {}",
-						SqlProblem.text(ex), Guides.URL + "stores/jdbc.md#sql-firewalls");
+						SqlProblem.text(ex), Guides.URL + "reference/stores/jdbc.md#sql-firewalls");
 			}
 		}
 	}

@@ -284,7 +284,7 @@ public final class TransactionLocks {
 		}
 		throw new SQLException("The table " + this.table + " lacks the row " + number
 				+ ". Next step: insert the ids 0 to " + (SLOTS - 1) + " as " + Guides.URL
-				+ "transactions.md shows, and exclude this table when tests clean the database");
+				+ "reference/transactions.md shows, and exclude this table when tests clean the database");
 	}
 
 	/**
@@ -322,7 +322,7 @@ public final class TransactionLocks {
 					+ "readOnly = true from its @Transactional, or from that of its caller). With @DistributedLock, you can also remove "
 					+ "inTransaction = true to use a lock in the store";
 			case NO_TABLE ->
-				". Next step: create the table in this database, as " + Guides.URL + "transactions.md shows";
+				". Next step: create the table in this database, as " + Guides.URL + "reference/transactions.md shows";
 			default -> "";
 		};
 		return LockStoreException.nonRetryable(

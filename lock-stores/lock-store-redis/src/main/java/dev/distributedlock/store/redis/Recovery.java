@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps locks across failovers and restarts: a new master grants nothing until all
  * instances have reclaimed their locks, or a grace period has passed. NFS (RFC 7530,
  * section 9.6.2) and Chubby (Burrows, 2006, section 2.9) recover in the same way. The
- * model is {@code docs/model/Recovery.tla}. Thread-safe.
+ * model is {@code docs/internals/model/Recovery.tla}. Thread-safe.
  */
 final class Recovery {
 

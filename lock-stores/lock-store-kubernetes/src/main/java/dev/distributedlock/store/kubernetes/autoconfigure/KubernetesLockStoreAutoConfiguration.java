@@ -95,7 +95,8 @@ public final class KubernetesLockStoreAutoConfiguration {
 		if (Causes.mention(failure, "lacks the verbs")) {
 			return "Add these verbs to a Role in that namespace (apiGroups: [coordination.k8s.io], resources: [leases], "
 					+ "without resourceNames), and bind it to the service account of the pod with a RoleBinding. "
-					+ Guides.URL + "stores/kubernetes.md has both. Check that the pod sets 'serviceAccountName'.";
+					+ Guides.URL
+					+ "reference/stores/kubernetes.md has both. Check that the pod sets 'serviceAccountName'.";
 		}
 		if (Causes.find(failure, SSLException.class) != null) {
 			return "Set 'distributed-lock.kubernetes.ssl-bundle' to an SSL bundle that trusts the CA of the cluster, "

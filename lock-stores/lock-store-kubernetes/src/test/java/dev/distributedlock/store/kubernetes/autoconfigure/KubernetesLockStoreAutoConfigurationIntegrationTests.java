@@ -194,7 +194,7 @@ class KubernetesLockStoreAutoConfigurationIntegrationTests {
 	@Test
 	void manifestOfTheGuideIsSufficient() throws IOException {
 		Path pod = cluster.serviceAccount("guide", "shop", List.of("patch"));
-		String guide = Files.readString(Path.of("../../docs/stores/kubernetes.md"));
+		String guide = Files.readString(Path.of("../../docs/reference/stores/kubernetes.md"));
 		String[] objects = guide.substring(guide.indexOf("apiVersion: v1")).split("---\n|```", 4);
 		String rbac = "/apis/rbac.authorization.k8s.io/v1/namespaces/guide/";
 		cluster.call("POST", rbac + "roles", objects[1], "Content-Type", "application/yaml");

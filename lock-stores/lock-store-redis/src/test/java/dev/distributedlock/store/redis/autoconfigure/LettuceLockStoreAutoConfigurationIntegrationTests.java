@@ -139,7 +139,7 @@ class LettuceLockStoreAutoConfigurationIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "lettuce", "redisson" })
 	void documentedPermissionsAreSufficientAndAMissingOneFailsAtStartup(String client) throws IOException {
-		String command = Files.readAllLines(Path.of("../../docs/stores/redis.md"))
+		String command = Files.readAllLines(Path.of("../../docs/reference/stores/redis.md"))
 			.stream()
 			.filter((line) -> line.startsWith("ACL SETUSER"))
 			.findFirst()
