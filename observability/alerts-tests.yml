@@ -40,7 +40,7 @@ tests:
           - exp_labels: { severity: critical, job: shop, lock_name: stock, reason: expired }
             exp_annotations:
               summary: Lock stock of shop was lost while it was held (expired)
-              runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/reference/observability.md#a-lock-was-lost
+              runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/troubleshooting.md#a-lock-was-lost
     promql_expr_test:
       - expr: count by (alertname, lock_name) (ALERTS{alertstate="firing"})
         eval_time: 10m
@@ -135,5 +135,5 @@ tests:
           - exp_labels: { severity: warning, job: shop, instance: a, lock_name: orders }
             exp_annotations:
               summary: "Lock orders of shop has been held for too long: the log of a shows where"
-              runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/reference/observability.md#a-lock-is-stuck
+              runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/troubleshooting.md#a-lock-is-stuck
       - { eval_time: 17m, alertname: DistributedLockStuck, exp_alerts: [] }

@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. Each refers to the section of docs/reference/observability.md that describes the response.
+# Alert rules for Prometheus. Each refers to the section in docs/production that describes the response.
 # The labels "namespace" and "job" identify the instances that share locks: see "Labels" in that guide.
 groups:
   - name: distributed-locks
@@ -8,7 +8,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Lock {{ $labels.lock_name }} of {{ $labels.job }} was lost while it was held ({{ $labels.reason }})"
-          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/reference/observability.md#a-lock-was-lost
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/troubleshooting.md#a-lock-was-lost
 
       - alert: DistributedLockStoreFails
         # Longer than the range, so that a single failure does not fire the alert. Neither does one disconnected instance out of many.
@@ -19,7 +19,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Lock {{ $labels.lock_name }} of {{ $labels.job }} cannot be acquired: the store is failing"
-          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/reference/observability.md#the-store-is-failing
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/troubleshooting.md#the-store-is-down
 
       # The same for locks that are used every few minutes. A single outage of the store counts once, regardless of the number of retries.
       - alert: DistributedLockSeldomCallsFail
@@ -30,7 +30,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Most calls for the rarely used lock {{ $labels.lock_name }} of {{ $labels.job }} are failing: the store is failing"
-          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/reference/observability.md#the-store-is-failing
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/troubleshooting.md#the-store-is-down
 
       - alert: DistributedLockRenewalsFail
         expr: sum by (namespace, job, lock_name) (increase(distributed_lock_renewals_total{outcome="failure"}[4m])) > 0
@@ -38,14 +38,14 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Leases of lock {{ $labels.lock_name }} of {{ $labels.job }} are not being renewed in time"
-          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/reference/observability.md#renewals-are-failing
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/alerts.md#renewals-are-failing
 
       - alert: DistributedLockRecoveryIncomplete
         expr: sum by (namespace, job, outcome) (increase(distributed_lock_recoveries_total{outcome!="complete"}[10m])) > 0
         labels: { severity: warning }
         annotations:
           summary: "An instance of {{ $labels.job }} did not reclaim its locks after a failover or a restart of Redis ({{ $labels.outcome }})"
-          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/reference/observability.md#a-recovery-was-incomplete
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/alerts.md#a-recovery-was-incomplete
 
       - alert: DistributedLockTimeouts
         expr: |
@@ -55,7 +55,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $value | humanizePercentage }} of calls time out waiting for lock {{ $labels.lock_name }} of {{ $labels.job }}"
-          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/reference/observability.md#calls-do-not-get-their-lock
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/troubleshooting.md#requests-get-status-409
 
       # Instances that do not lead an election always wait for its lock.
       - alert: DistributedLockQueueGrows
@@ -66,21 +66,21 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $value }} callers are waiting for lock {{ $labels.lock_name }} of {{ $labels.job }}, and the queue has been long for 5 minutes"
-          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/reference/observability.md#many-callers-are-waiting
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/troubleshooting.md#many-callers-are-waiting
 
       - alert: DistributedLockReleasesUnconfirmed
         expr: sum by (namespace, job, lock_name) (increase(distributed_lock_releases_unconfirmed_total[10m])) > 0
         labels: { severity: warning }
         annotations:
           summary: "Releases of lock {{ $labels.lock_name }} of {{ $labels.job }} are not confirmed: other callers may have to wait for its lease to expire"
-          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/reference/observability.md#releases-are-not-confirmed
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/alerts.md#releases-are-not-confirmed
 
       - alert: DistributedLockDeadlock
         expr: sum by (namespace, job, lock_name) (increase(distributed_lock_deadlocks_total[10m])) > 0
         labels: { severity: warning }
         annotations:
           summary: "Callers in {{ $labels.job }} are deadlocked; one of them is waiting for {{ $labels.lock_name }}"
-          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/reference/observability.md#deadlocks
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/troubleshooting.md#calls-are-deadlocked
 
       # The threshold is the lock's warn-after. Jobs have their own alert.
       - alert: DistributedLockStuck
@@ -90,7 +90,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Lock {{ $labels.lock_name }} of {{ $labels.job }} has been held for too long: the log of {{ $labels.instance }} shows where"
-          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/reference/observability.md#a-lock-is-stuck
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/troubleshooting.md#a-lock-is-stuck
 
       - alert: DistributedLockNoLeader
         expr: sum by (namespace, job, lock_name) (distributed_lock_leader) == 0
@@ -98,7 +98,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "No instance of {{ $labels.job }} is the leader of {{ $labels.lock_name }}"
-          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/reference/observability.md#no-instance-is-the-leader
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/alerts.md#no-instance-is-the-leader
 
   # An instance knows only its own runs, and forgets them when it stops. These recording rules carry their own last value forward, so that
   # it survives a deployment. They must stay in this order, and in one group.
@@ -146,7 +146,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Job {{ $labels.job_name }} of {{ $labels.job }} has failed"
-          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/reference/observability.md#a-job-has-failed
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/alerts.md#a-job-has-failed
 
       # Two minutes allow for clocks and scrapes. A run in progress also stands for the runs that are due in its first two hours.
       - alert: DistributedLockJobMissed
@@ -157,7 +157,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Job {{ $labels.job_name }} of {{ $labels.job }} did not run when it was due"
-          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/reference/observability.md#a-job-did-not-run
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/troubleshooting.md#a-job-did-not-run
 
       # A run that has lost its lock, by a revocation or at its max-hold, still blocks a scheduler thread.
       - alert: DistributedLockJobStuck
@@ -168,4 +168,4 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Job {{ $labels.job_name }} of {{ $labels.job }} has been running for too long: the log of {{ $labels.instance }} shows where"
-          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/reference/observability.md#a-job-is-stuck
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/troubleshooting.md#a-job-is-stuck

@@ -53,7 +53,7 @@ tests:
           - exp_labels: { severity: critical, job: shop, lock_name: report, job_name: report }
             exp_annotations:
               summary: Job report of shop did not run when it was due
-              runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/reference/observability.md#a-job-did-not-run
+              runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/troubleshooting.md#a-job-did-not-run
       - { eval_time: 30h, alertname: DistributedLockJobMissed, exp_alerts: *missed }
 
   - name: a failure outlasts the deployment, until a run succeeds
@@ -83,7 +83,7 @@ tests:
           - exp_labels: { severity: warning, job: shop, lock_name: report, job_name: report }
             exp_annotations:
               summary: Job report of shop has failed
-              runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/reference/observability.md#a-job-has-failed
+              runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/alerts.md#a-job-has-failed
       - { eval_time: 26h, alertname: DistributedLockJobFailed, exp_alerts: *failed }
       - { eval_time: 26h, alertname: DistributedLockJobMissed, exp_alerts: [] }
       - { eval_time: 27h2m, alertname: DistributedLockJobFailed, exp_alerts: [] }
@@ -458,7 +458,7 @@ tests:
           - exp_labels: { severity: critical, namespace: production, job: shop, lock_name: report, job_name: report }
             exp_annotations:
               summary: Job report of shop did not run when it was due
-              runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/reference/observability.md#a-job-did-not-run
+              runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/troubleshooting.md#a-job-did-not-run
 
   - name: a canary that never wins the job has the same "job" label, as the guide advises
     interval: 1m
@@ -509,7 +509,7 @@ tests:
           - exp_labels: { severity: warning, job: shop, instance: a, lock_name: report, job_name: report }
             exp_annotations:
               summary: "Job report of shop has been running for too long: the log of a shows where"
-              runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/reference/observability.md#a-job-is-stuck
+              runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/troubleshooting.md#a-job-is-stuck
       - { eval_time: 2h30m, alertname: DistributedLockStuck, exp_alerts: [] }
       - { eval_time: 3h30m, alertname: DistributedLockJobStuck, exp_alerts: *stuck }
       - { eval_time: 4h1m, alertname: DistributedLockJobStuck, exp_alerts: [] }

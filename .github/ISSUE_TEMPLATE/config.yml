@@ -3,6 +3,6 @@ contact_links:
   - name: Vulnerability
     url: https://github.com/distributed-lock/lock-spring-boot-starter/security/advisories/new
     about: Please report it privately.
-  - name: Questions and answers
+  - name: Troubleshooting
     url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/troubleshooting.md
-    about: Your question may already be answered in the FAQ.
+    about: Common symptoms and questions, with their remedies.

@@ -8,7 +8,7 @@
 	</parent>
 	<artifactId>lock-migration-tests</artifactId>
 	<name>Distributed Lock: migration guide tests</name>
-	<description>The code of docs/migration/README.md, next to the libraries that it replaces</description>
+	<description>The code of docs/migration, next to the libraries that it replaces</description>
 
 	<properties>
 		<shedlock.version>7.10.1</shedlock.version>

@@ -279,12 +279,10 @@ class DifferencesTests {
 	@RestControllerAdvice
 	static class Errors extends CatchAll {
 
-		// tag::errors[]
 		@ExceptionHandler(DistributedLockException.class)
 		Object lockFailed(DistributedLockException ex) {
 			return Result.error((ex instanceof LockBusyException) ? 900 : 500);
 		}
-		// end::errors[]
 
 	}
 

@@ -212,14 +212,12 @@ final class ShedLockJobs {
 		@Autowired
 		Reports reports;
 
-		// tag::manual[]
 		@Scheduled(cron = "${cleanup.cron}")
 		@ScheduledLock(name = "cleanup")
 		public boolean cleanUp() {
 			this.reports.write();
 			return true; // a call that was skipped returns false
 		}
-		// end::manual[]
 
 	}
 

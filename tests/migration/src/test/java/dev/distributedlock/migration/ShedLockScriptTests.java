@@ -142,7 +142,7 @@ class ShedLockScriptTests {
 
 	private void runScript() throws Exception {
 		String script = Pattern.compile("(?s)```sh\n(grep [^\n]*perl .*?)\n```")
-			.matcher(Files.readString(Path.of("../../docs/migration/README.md")))
+			.matcher(Files.readString(Path.of("../../docs/migration/shedlock.md")))
 			.results()
 			.findFirst()
 			.orElseThrow()

@@ -242,7 +242,7 @@ class DefaultWaitLimitsIntegrationTests {
 		assertThat(output).containsOnlyOnce("more than half of the 20 connections");
 	}
 
-	/** The example in the operations guide. */
+	/** The example in the guide on busy locks. */
 	@Test
 	void maxWaitingLeavesConnectionsForOtherRequests() throws Exception {
 		start(true, "spring.datasource.hikari.maximum-pool-size=10", "distributed-lock.locks.orders.max-waiting=4");

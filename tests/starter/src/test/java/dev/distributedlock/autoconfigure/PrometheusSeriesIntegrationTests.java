@@ -55,7 +55,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests what Prometheus scrapes from an application with one lock and one job against the
- * alerts, the dashboard and the operations guide.
+ * alerts, the dashboard and the monitoring guide.
  */
 class PrometheusSeriesIntegrationTests {
 
@@ -170,7 +170,7 @@ class PrometheusSeriesIntegrationTests {
 	}
 
 	private ApplicationContextRunner withRecommendedBuckets() throws IOException {
-		String[] properties = read("docs/reference/observability.md").lines()
+		String[] properties = read("docs/production/monitoring.md").lines()
 			.filter((line) -> line.startsWith("management.metrics.distribution."))
 			.toArray(String[]::new);
 		assertThat(properties).isNotEmpty();

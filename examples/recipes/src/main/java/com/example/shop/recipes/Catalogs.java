@@ -18,6 +18,7 @@ public class Catalogs {
 		this.shared = shared;
 	}
 
+	// tag::methods[]
 	/** Readers run concurrently and never see new names with old prices. */
 	@DistributedLock(mode = LockMode.SHARED, name = "catalogs", key = "#catalog")
 	public String read(long catalog) throws IOException {
@@ -30,5 +31,6 @@ public class Catalogs {
 		Files.writeString(this.shared.resolve(catalog + ".names"), names);
 		Files.writeString(this.shared.resolve(catalog + ".prices"), prices);
 	}
+	// end::methods[]
 
 }

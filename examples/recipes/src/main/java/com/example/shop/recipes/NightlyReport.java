@@ -18,7 +18,7 @@ public class NightlyReport {
 	}
 
 	@Scheduled(cron = "0 0 3 * * *")
-	@ScheduledLock
+	@ScheduledLock(name = "report")
 	public void write() {
 		this.jdbc.sql("insert into report (on_day, payments) select ?, count(*) from payment")
 			.param(LocalDate.now())

@@ -17,6 +17,7 @@ public class Registrations {
 		this.jdbc = jdbc;
 	}
 
+	// tag::register[]
 	/** Returns the new member's number. Resubmitting the form returns the same number. */
 	@Transactional
 	@Idempotent(name = "registrations", key = "#form")
@@ -24,5 +25,6 @@ public class Registrations {
 		this.jdbc.sql("insert into registration (email) values (?)").param(email).update();
 		return this.jdbc.sql("select number from registration where email = ?").param(email).query(Long.class).single();
 	}
+	// end::register[]
 
 }

@@ -1,7 +1,6 @@
 package com.example.shop.recipes;
 
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.fencing.jdbc.JdbcFencingGuard;
 
 import org.springframework.http.HttpStatus;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -12,35 +11,15 @@ import org.springframework.web.server.ResponseStatusException;
 @Service
 public class Sales {
 
-	private final Stock stock;
-
-	Sales(Stock stock) {
-		this.stock = stock;
-	}
-
-	@DistributedLock(name = "stock", key = "#product")
-	public int sell(long product) {
-		return this.stock.take(product);
-	}
-
-}
-
-@Service
-class Stock {
-
 	private final JdbcClient jdbc;
 
-	private final JdbcFencingGuard guard;
-
-	Stock(JdbcClient jdbc, JdbcFencingGuard guard) {
+	Sales(JdbcClient jdbc) {
 		this.jdbc = jdbc;
-		this.guard = guard;
 	}
 
 	@Transactional
-	public int take(long product) {
-		// From here on, previous lock holders can no longer write.
-		this.guard.check();
+	@DistributedLock(name = "stock", key = "#product")
+	public int sell(long product) {
 		int left = this.jdbc.sql("select stock from product where id = ?").param(product).query(Integer.class).single() - 1;
 		if (left < 0) {
 			throw new ResponseStatusException(HttpStatus.CONFLICT, "Sold out");

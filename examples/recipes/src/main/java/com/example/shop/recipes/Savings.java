@@ -15,6 +15,7 @@ public class Savings {
 		this.jdbc = jdbc;
 	}
 
+	// tag::withdraw[]
 	@Transactional
 	@DistributedLock(name = "savings", key = "#account", inTransaction = true)
 	public boolean withdraw(long account, long cents) {
@@ -25,5 +26,6 @@ public class Savings {
 		this.jdbc.sql("update account set cents = ? where id = ?").params(balance - cents, account).update();
 		return true;
 	}
+	// end::withdraw[]
 
 }

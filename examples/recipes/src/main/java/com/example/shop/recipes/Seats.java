@@ -14,6 +14,7 @@ public class Seats {
 		this.plan = plan;
 	}
 
+	// tag::book[]
 	/** Acquired on subscription and held until the booking completes; no thread blocks. */
 	@DistributedLock(name = "seats", key = "#seat", waitTime = "1s")
 	public Mono<String> book(long seat, String guest) {
@@ -21,5 +22,6 @@ public class Seats {
 			.switchIfEmpty(Mono.defer(() -> this.plan.assign(seat, guest)))
 			.filter(guest::equals);
 	}
+	// end::book[]
 
 }

@@ -10,34 +10,20 @@ import org.springframework.transaction.annotation.Transactional;
 @Service
 public class Transfers {
 
-	private final Accounts accounts;
-
-	Transfers(Accounts accounts) {
-		this.accounts = accounts;
-	}
-
-	@DistributedLock(name = "accounts", key = "{#from, #to}")
-	public void transfer(long from, long to, long cents) {
-		this.accounts.move(from, to, cents);
-	}
-
-}
-
-@Service
-class Accounts {
-
 	private final JdbcClient jdbc;
 
 	private final JdbcFencingGuard guard;
 
-	Accounts(JdbcClient jdbc, JdbcFencingGuard guard) {
+	Transfers(JdbcClient jdbc, JdbcFencingGuard guard) {
 		this.jdbc = jdbc;
 		this.guard = guard;
 	}
 
+	// tag::transfer[]
 	@Transactional
-	public void move(long from, long to, long cents) {
-		this.guard.checkAll();
+	@DistributedLock(name = "accounts", key = "{#from, #to}")
+	public void transfer(long from, long to, long cents) {
+		this.guard.checkAll(); // fencing
 		long balance = this.jdbc.sql("select cents from account where id = ?").param(from).query(Long.class).single();
 		if (balance < cents) {
 			throw new IllegalStateException("Not enough money on account " + from);
@@ -45,5 +31,6 @@ class Accounts {
 		this.jdbc.sql("update account set cents = cents - ? where id = ?").params(cents, from).update();
 		this.jdbc.sql("update account set cents = cents + ? where id = ?").params(cents, to).update();
 	}
+	// end::transfer[]
 
 }

@@ -11,6 +11,7 @@ import com.example.shop.recipes.Donations.Donation;
 import com.example.shop.recipes.Donations.Thanks;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.StaleTokenException;
 import dev.distributedlock.idempotency.IdempotencyMismatchException;
 import dev.distributedlock.leader.LeaderElection;
 import dev.distributedlock.test.AutoConfigureTestLocks;
@@ -106,6 +107,15 @@ class RecipesTests {
 		long tea = this.jdbc.sql("select id from product where sku = 'tea'").query(Long.class).single();
 		assertThat(LockRace.on(sales).run(8, (each) -> each.sell(tea)).assertNoOverlap().failures()).hasSize(3);
 		assertThat(count("product where sku = 'tea' and stock = 0")).isOne();
+	}
+
+	@Test
+	void saleWithAStaleTokenIsRejected(@Autowired FencedSales sales) {
+		this.jdbc.sql("insert into product (id, sku, stock) values (9000, 'mate', 5)").update();
+		assertThat(sales.sell(9000)).isEqualTo(4);
+		this.jdbc.sql("update lock_fence set fence = ? where lock_key = 'stock:9000'").param(Long.MAX_VALUE).update();
+		assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> sales.sell(9000));
+		assertThat(count("product where sku = 'mate' and stock = 4")).isOne();
 	}
 
 	@Test
