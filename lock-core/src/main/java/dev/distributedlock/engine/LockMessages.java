@@ -170,8 +170,9 @@ final class LockMessages {
 	static void logLoss(CriticalSection section, long now) {
 		// A call that hangs may reach its maximum hold time before it is overdue.
 		HolderStackTrace stack = (section.renewer.reachedMaxHold(now) != null) ? HolderStackTrace.of(section) : null;
-		logger.warn(LoggingListener.LOST,
-				loss(section, now) + ". Its token is " + section.token + ", and it was acquired " + acquiredBy(section),
+		logger.warn(
+				LoggingListener.LOST, loss(section, now) + ". Its token is " + section.token + ", and it was acquired "
+						+ acquiredBy(section) + ". See " + Guides.URL + "production/troubleshooting.md#a-lock-was-lost",
 				stack);
 	}
 
@@ -187,7 +188,7 @@ final class LockMessages {
 				+ ((others > 0) ? "Further overdue locks with this name: " + others + ". " : "")
 				+ "If this duration is normal, raise " + warnAfterSetting(section.request().name()) + " (now "
 				+ duration(section.waiter.call.warnAfter()) + "). Otherwise see " + Guides.URL
-				+ "reference/observability.md#a-lock-is-stuck";
+				+ "production/troubleshooting.md#a-lock-is-stuck";
 		logger.warn(LoggingListener.OVERDUE, message, HolderStackTrace.of(section));
 	}
 

@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Guides;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
@@ -88,7 +89,7 @@ final class OutageTracker {
 		if (before == null) {
 			this.listeners.later(() -> logger.warn(LoggingListener.STORE_FAILED,
 					"The store '{}' is failing: {}. Held locks remain valid until their leases end; recovery "
-							+ "will be logged",
+							+ "will be logged. See " + Guides.URL + "production/troubleshooting.md#the-store-is-down",
 					this.storeName, failure.getMessage()));
 			if (this.store.traits().has(StoreFeature.PROBE)) {
 				probeAfterSilence(now);

@@ -18,7 +18,10 @@ package dev.distributedlock.internal;
 /** The location of the guides that messages refer to. */
 public final class Guides {
 
-	/** The URL to which the file name of a guide is appended. */
+	/**
+	 * The URL to which a page and its anchor are appended. Write them as one string
+	 * literal, so that {@code PagesTests} can check them.
+	 */
 	public static final String URL = "https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/";
 
 	private Guides() {

@@ -65,8 +65,8 @@ public final class Safeguard {
 	 */
 	public void failed(@Nullable Throwable failure) {
 		if (!this.warned.getAndSet(true)) {
-			logger.warn("{}. If another library was upgraded, compare its version with {}reference/compatibility.md",
-					this.consequence, Guides.URL, failure);
+			logger.warn("{}. If another library was upgraded, compare its version with {}", this.consequence,
+					Guides.URL + "reference/compatibility.md#tested-versions", failure);
 		}
 	}
 

@@ -34,6 +34,7 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Guides;
 import dev.distributedlock.internal.call.CallContext;
 import dev.distributedlock.internal.call.LeaseGroup;
 import dev.distributedlock.internal.call.LeaseHooks;
@@ -361,7 +362,8 @@ final class RunClaims {
 	}
 
 	private ClaimOutcome skip(String reason) {
-		Job.logger.warn("Skipped a run of job {}, because {}", this.job.site().label(), reason);
+		Job.logger.warn("Skipped a run of job {}, because {}. See " + Guides.URL
+				+ "production/troubleshooting.md#a-job-did-not-run", this.job.site().label(), reason);
 		return new Skipped(JobOutcome.SKIPPED);
 	}
 

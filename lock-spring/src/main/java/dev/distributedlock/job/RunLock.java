@@ -24,6 +24,7 @@ import dev.distributedlock.LockInterruptedException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Guides;
 import dev.distributedlock.internal.call.LeaseGroup;
 
 /**
@@ -102,7 +103,8 @@ final class RunLock {
 	private void warn(String kind, LockBusyException busy, String note) {
 		Job.logger.warn(
 				"Skipped {} of job {}, because an earlier run or another holder of its lock has not ended, or its instance "
-						+ "has crashed and the lease has not expired. The holder is {}{}",
+						+ "has crashed and the lease has not expired. The holder is {}{}. See " + Guides.URL
+						+ "production/troubleshooting.md#a-job-did-not-run",
 				kind, this.job.site().label(), busy.holder().map(LockHolder::instance).orElse("unknown"), note);
 	}
 

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Guides;
 import dev.distributedlock.internal.StoreRecoveringException;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +76,8 @@ final class StoreRetry {
 		boolean recovers = NestedExceptionUtils.getMostSpecificCause(failure) instanceof StoreRecoveringException;
 		Instant end = recovers ? this.deadline.plus(MAX_RECOVERY) : this.deadline;
 		if (!failure.isRetryable() || this.clock.now().plus(PAUSE).isAfter(end)) {
-			Job.logger.warn("Skipped a run of job {}, because the store is unavailable", this.job);
+			Job.logger.warn("Skipped a run of job {}, because the store is unavailable. See " + Guides.URL
+					+ "production/troubleshooting.md#a-job-did-not-run", this.job);
 			throw failure;
 		}
 		if (!this.announced) {

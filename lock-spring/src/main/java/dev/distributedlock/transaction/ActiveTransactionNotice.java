@@ -92,7 +92,7 @@ final class ActiveTransactionNotice {
 			logger.warn("{}. The lock is held until the transaction ends. Data that the transaction has read may "
 					+ "be older than the lock (with REPEATABLE READ or SERIALIZABLE, everything it reads), and it "
 					+ "keeps its connection while it waits for the lock. {} Reported once for each method; see "
-					+ Guides.URL + "reference/transactions.md",
+					+ Guides.URL + "reference/transactions.md#locking-inside-an-existing-transaction",
 					what(call, locks, transaction).replace(" would take ", " takes "), FIX);
 		}
 	}

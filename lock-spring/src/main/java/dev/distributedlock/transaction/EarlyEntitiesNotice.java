@@ -66,7 +66,8 @@ final class EarlyEntitiesNotice {
 					+ "read them before, also set spring.jpa.open-in-view=false; otherwise, the call keeps a "
 					+ "database connection while it waits. Alternatively, refresh the entities under the lock; a "
 					+ "@Version attribute turns a lost update into an error. Reported once for each method; see "
-					+ Guides.URL + "reference/transactions.md", call, locks, String.join(", ", before));
+					+ Guides.URL + "reference/transactions.md#entities-loaded-before-the-lock", call, locks,
+					String.join(", ", before));
 		}
 	}
 

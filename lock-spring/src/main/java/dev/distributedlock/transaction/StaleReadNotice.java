@@ -74,10 +74,9 @@ final class StaleReadNotice {
 		for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
 			String cause = this.reported.contains(call) ? null : cause(call, resource, joined);
 			if (cause != null && this.reported.add(call)) {
-				logger.warn(
-						"{} takes a transaction-scoped lock, but reads under the lock may return older data: {}. "
-								+ "Reported once for each method; see " + Guides.URL + "reference/transactions.md",
-						call, cause);
+				logger.warn("{} takes a transaction-scoped lock, but reads under the lock may return older data: {}. "
+						+ "Reported once for each method; see " + Guides.URL
+						+ "reference/transactions.md#transaction-scoped-locks", call, cause);
 			}
 		}
 	}

@@ -148,7 +148,7 @@ public final class IdempotencyAutoConfiguration {
 					"The results of idempotent calls cannot be stored in the application's database: "
 							+ ex.getMessage(),
 					"Create the table '" + results.name() + "' as shown in " + Guides.URL
-							+ "reference/idempotency.md, or set "
+							+ "guides/idempotency.md#2-create-the-table, or set "
 							+ "'distributed-lock.jdbc.initialize-schema' to 'always'. If it is in another schema, "
 							+ "set '" + DatabaseSchema.PROPERTY
 							+ "'. If its columns differ from those in the script, drop it first. "

@@ -131,7 +131,7 @@ final class RowClaims {
 				? "run it in a read-write transaction on the primary (remove readOnly = true from its @Transactional, "
 						+ "or from that of its caller)"
 				: "check that this database is available, and has the table that " + Guides.URL
-						+ "reference/idempotency.md shows";
+						+ "guides/idempotency.md#2-create-the-table shows";
 		return LockStoreException.nonRetryable(
 				"The call to '" + method.name() + "' did not run, because its key could not be written to the table '"
 						+ this.results.name() + "': " + cause.getMessage() + ". Next step: " + nextStep,

@@ -104,8 +104,8 @@ class IdempotencyAutoConfigurationTests {
 		kept.withPropertyValues("distributed-lock.jdbc.initialize-schema=never").run((context) -> {
 			FailureAnalysis analysis = StartupFailure.analysis(context);
 			assertThat(analysis.getDescription()).containsIgnoringCase("idempotent_answer");
-			assertThat(analysis.getAction()).contains("docs/reference/idempotency.md", "'distributed-lock.jdbc.schema'",
-					"'distributed-lock.jdbc.initialize-schema' to 'always'");
+			assertThat(analysis.getAction()).contains("docs/guides/idempotency.md#2-create-the-table",
+					"'distributed-lock.jdbc.schema'", "'distributed-lock.jdbc.initialize-schema' to 'always'");
 		});
 	}
 

@@ -15,6 +15,8 @@
  */
 package dev.distributedlock.autoconfigure.store;
 
+import dev.distributedlock.internal.Guides;
+
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.Ordered;
@@ -30,7 +32,9 @@ final class StoreStartupFailureAnalyzer extends AbstractFailureAnalyzer<StoreSta
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, StoreStartupException cause) {
-		return new FailureAnalysis(String.valueOf(cause.getMessage()), cause.action(), cause);
+		String action = "%s%n%nSee also %s".formatted(cause.action(),
+				Guides.URL + "production/troubleshooting.md#startup-fails");
+		return new FailureAnalysis(String.valueOf(cause.getMessage()), action, cause);
 	}
 
 }

@@ -67,7 +67,7 @@ public final class DeclaredStrings {
 					declaration.isJob()
 							? "Use a placeholder, as in job-${shop.region}. If the name varies between calls, use "
 									+ "@DistributedLock with a key instead: see " + Guides.URL
-									+ "reference/jobs.md#a-job-for-each-tenant"
+									+ "guides/jobs.md#run-a-job-for-each-tenant"
 							: "Move the part that varies between calls to 'key'.");
 		}
 		String name = resolve("name", declared, declaration);

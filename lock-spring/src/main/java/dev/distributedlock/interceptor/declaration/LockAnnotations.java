@@ -112,7 +112,8 @@ public final class LockAnnotations {
 							"has an annotation whose attribute '" + attribute.getName() + "' has no effect on its lock",
 							"Declare it with @AliasFor(annotation = DistributedLock.class) and the type that it has there, "
 									+ "such as String for a duration. Rename it only if it is not meant for the lock. "
-									+ "See " + Guides.URL + "migration/README.md.");
+									+ "See " + Guides.URL
+									+ "migration/own-aspect.md#keep-your-annotation-and-your-exception.");
 				}
 			}
 		}

@@ -74,8 +74,8 @@ final class CacheOrderReport implements StartupCheck {
 			logger.warn("Cache advice has order {} and lock advice has order {}: these methods read their cache before "
 					+ "the lock is acquired, and update it after the release, so the next holder can see stale entries: "
 					+ "{}. Unless this is intended, remove the order from @EnableCaching, or make it greater than that of "
-					+ "the lock. See {}guides/other-libraries.md#advice-order", caches.getOrder(), locks, methods,
-					Guides.URL);
+					+ "the lock. See {}", caches.getOrder(), locks, methods,
+					Guides.URL + "guides/other-libraries.md#advice-order");
 		}
 	}
 

@@ -90,8 +90,8 @@ final class JobsCheck implements StartupCheck {
 		if (!keyless.isEmpty()) {
 			logger.warn("These jobs have parameters, which are not part of their lock: {}. A call skips all others "
 					+ "within its holdAtLeast, whatever their arguments. To run once for each argument, such as a tenant, "
-					+ "use @DistributedLock with a key instead: see {}reference/jobs.md#a-job-for-each-tenant", keyless,
-					Guides.URL);
+					+ "use @DistributedLock with a key instead: see {}", keyless,
+					Guides.URL + "guides/jobs.md#run-a-job-for-each-tenant");
 		}
 		// Some applications schedule jobs on some of their instances only. The name of
 		// this bean differs between Spring Framework 6 and 7.

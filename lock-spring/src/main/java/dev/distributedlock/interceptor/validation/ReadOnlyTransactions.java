@@ -64,7 +64,8 @@ final class ReadOnlyTransactions {
 					+ "JPA entities are NOT saved, and there is no error. If a method writes, annotate it with "
 					+ "@Transactional, which overrides readOnly = true on its class. If it only reads, put "
 					+ "@Transactional(readOnly = true) on the method itself and return a result, or, with @DistributedLock, "
-					+ "use mode = SHARED. See " + Guides.URL + "reference/transactions.md", methods);
+					+ "use mode = SHARED. See " + Guides.URL + "reference/transactions.md#read-only-transactions",
+					methods);
 		}
 	}
 

@@ -84,7 +84,7 @@ class OpenPersistenceContextTests {
 			assertThat(context.getBean(Shop.class).read("a").remaining).isEqualTo(99);
 			assertThat(output).containsOnlyOnce(WARNING)
 				.contains("spring.jpa.open-in-view=false")
-				.contains("docs/reference/transactions.md");
+				.contains("docs/reference/transactions.md#entities-loaded-before-the-lock");
 		});
 	}
 

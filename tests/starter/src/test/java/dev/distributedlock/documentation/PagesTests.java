@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
+import dev.distributedlock.internal.Guides;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.testsupport.StoreMatrix;
 import org.junit.jupiter.api.Test;
@@ -34,8 +36,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that links have a target, that pages in two languages have the same sections, and
- * that the store table lists the in-memory store.
+ * Tests that the links in pages, messages and alerts have a target, that pages in two
+ * languages have the same sections, and that the store table lists the in-memory store.
  */
 class PagesTests {
 
@@ -48,6 +50,13 @@ class PagesTests {
 	private static final Pattern HEADING = Pattern.compile("(?m)^(#+) (.+)$");
 
 	private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
+
+	/**
+	 * Also matches a use without a literal, which is reported because it cannot be
+	 * checked.
+	 */
+	private static final Pattern GUIDE = Pattern
+		.compile("(?:Guides\\.URL(?:\\s*\\+\\s*\")?|" + Pattern.quote(Guides.URL) + ")([\\w./#-]*[\\w/]|)");
 
 	@Test
 	void linksLeadToFilesAndHeadings() throws IOException {
@@ -71,6 +80,31 @@ class PagesTests {
 	}
 
 	@Test
+	void messagesAndAlertsLinkToSections() throws IOException {
+		List<Path> sources = files("glob:**/{src/main/**.java,observability/alerts.yml}");
+		sources.removeIf((source) -> source.endsWith("Guides.java"));
+		long links = 0;
+		for (Path source : sources) {
+			String text = Files.readString(source);
+			assertThat(linksWithoutSection(text)).as("links in %s", source).isEmpty();
+			links += GUIDE.matcher(text).results().count();
+		}
+		assertThat(links).isGreaterThan(30);
+	}
+
+	@Test
+	void linkWithoutASectionIsDetected() {
+		assertThat(linksWithoutSection("""
+				Guides.URL
+					+ "guides/fencing.md#limits. Or"
+				Guides.URL + "guides/fencing.md#no-such-heading"
+				Guides.URL + "guides/fencing.md shows"
+				warn("See {}guides/fencing.md#limits", Guides.URL)
+				runbook_url:\s""" + Guides.URL + "no-such-page.md#limits"))
+			.containsExactly("guides/fencing.md#no-such-heading", "guides/fencing.md", "", "no-such-page.md#limits");
+	}
+
+	@Test
 	void inMemoryStoreIsInTheTable() throws IOException {
 		StoreMatrix.assertDescribes(new InMemoryLockStore());
 	}
@@ -89,6 +123,15 @@ class PagesTests {
 			}
 		}
 		assertThat(translated).isGreaterThanOrEqualTo(3);
+	}
+
+	private static List<String> linksWithoutSection(String source) {
+		return GUIDE.matcher(source)
+			.results()
+			.map((link) -> link.group(1))
+			// A folder is followed by the name of a store, whose whole page is meant.
+			.filter((link) -> !link.matches(".+#.+|.+/") || !leads(PROJECT.resolve("docs/README.md"), link))
+			.toList();
 	}
 
 	private static boolean leads(Path page, String link) {
@@ -130,7 +173,12 @@ class PagesTests {
 	}
 
 	private static List<Path> pages() throws IOException {
-		List<Path> pages = new ArrayList<>();
+		return files("glob:**.md");
+	}
+
+	private static List<Path> files(String pattern) throws IOException {
+		PathMatcher matcher = PROJECT.getFileSystem().getPathMatcher(pattern);
+		List<Path> files = new ArrayList<>();
 		Files.walkFileTree(PROJECT, new SimpleFileVisitor<>() {
 
 			@Override
@@ -140,14 +188,14 @@ class PagesTests {
 
 			@Override
 			public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-				if (file.toString().endsWith(".md")) {
-					pages.add(file);
+				if (matcher.matches(file)) {
+					files.add(file);
 				}
 				return FileVisitResult.CONTINUE;
 			}
 
 		});
-		return pages;
+		return files;
 	}
 
 }

@@ -284,7 +284,7 @@ public final class TransactionLocks {
 		}
 		throw new SQLException("The table " + this.table + " lacks the row " + number
 				+ ". Next step: insert the ids 0 to " + (SLOTS - 1) + " as " + Guides.URL
-				+ "reference/transactions.md shows, and exclude this table when tests clean the database");
+				+ "reference/transactions.md#the-slot-table shows, and exclude this table when tests clean the database");
 	}
 
 	/**
@@ -321,8 +321,8 @@ public final class TransactionLocks {
 			case READ_ONLY -> ". Next step: run the method in a read-write transaction on the primary (remove "
 					+ "readOnly = true from its @Transactional, or from that of its caller). With @DistributedLock, you can also remove "
 					+ "inTransaction = true to use a lock in the store";
-			case NO_TABLE ->
-				". Next step: create the table in this database, as " + Guides.URL + "reference/transactions.md shows";
+			case NO_TABLE -> ". Next step: create the table in this database, as " + Guides.URL
+					+ "reference/transactions.md#the-slot-table shows";
 			default -> "";
 		};
 		return LockStoreException.nonRetryable(

@@ -40,7 +40,8 @@ final class JdbcDiagnosis {
 			+ "connects to one directly.";
 
 	private static final String TRANSACTION_TABLE = "Create or correct the table '" + TransactionLocks.DEFAULT_TABLE
-			+ "' as " + Guides.URL + "reference/transactions.md shows. If it is missing, you can also set "
+			+ "' as " + Guides.URL
+			+ "reference/transactions.md#the-slot-table shows. If it is missing, you can also set "
 			+ "'distributed-lock.jdbc.initialize-schema' to 'always': the application then creates it at startup. "
 			+ "If it is in another schema, set 'distributed-lock.jdbc.schema'. "
 			+ "If the database rejects the statement, use a later version (MariaDB has such locks from 10.6 on), or "

@@ -96,7 +96,7 @@ public final class KubernetesLockStoreAutoConfiguration {
 			return "Add these verbs to a Role in that namespace (apiGroups: [coordination.k8s.io], resources: [leases], "
 					+ "without resourceNames), and bind it to the service account of the pod with a RoleBinding. "
 					+ Guides.URL
-					+ "reference/stores/kubernetes.md has both. Check that the pod sets 'serviceAccountName'.";
+					+ "reference/stores/kubernetes.md#permissions has both. Check that the pod sets 'serviceAccountName'.";
 		}
 		if (Causes.find(failure, SSLException.class) != null) {
 			return "Set 'distributed-lock.kubernetes.ssl-bundle' to an SSL bundle that trusts the CA of the cluster, "
