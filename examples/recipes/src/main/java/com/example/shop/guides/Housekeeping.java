@@ -43,6 +43,14 @@ public class Housekeeping {
 	}
 	// end::manual[]
 
+	// tag::future[]
+	@Scheduled(cron = "0 0 5 * * *")
+	@ScheduledLock(name = "samples")
+	public void sendSamples() {
+		this.warehouse.sendAsync(1).join(); // or block(), or runBlocking { }
+	}
+	// end::future[]
+
 	// tag::startup[]
 	@EventListener(ApplicationReadyEvent.class)
 	@DistributedLock(name = "import", waitTime = "0", whenBusy = WhenBusy.SKIP, holdAtLeast = "10m")

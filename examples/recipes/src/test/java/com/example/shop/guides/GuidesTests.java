@@ -3,6 +3,8 @@ package com.example.shop.guides;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
 
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockLostException;
@@ -96,6 +98,25 @@ class GuidesTests {
 		sent.complete("parcel");
 		assertThat(shipped.join()).isEqualTo("parcel");
 		assertThat(locks).acquired("orders", 42).once().released();
+	}
+
+	@Test
+	void detachedLeaseIsReleasedByItsTaskOrAfterARejection(@Autowired Courier courier) {
+		CompletableFuture<Runnable> task = new CompletableFuture<>();
+		courier.shipLater(42, task::complete);
+		assertThat(parcels.tryToShip(42)).isEmpty();
+		task.thenAcceptAsync(Runnable::run).join();
+		assertThatExceptionOfType(RejectedExecutionException.class).isThrownBy(() -> courier.shipLater(42, (rejected) -> {
+			throw new RejectedExecutionException();
+		}));
+		assertThat(locks).acquired("orders", 42).times(2).released();
+	}
+
+	@Test
+	void jobWaitsForItsFuture(@Autowired Housekeeping housekeeping) {
+		when(warehouse.sendAsync(1)).thenReturn(CompletableFuture.failedFuture(new IllegalStateException()));
+		assertThatExceptionOfType(CompletionException.class).isThrownBy(housekeeping::sendSamples);
+		assertThat(locks).acquired("samples").once().released();
 	}
 
 	@Test
