@@ -1,0 +1,15 @@
+"""Ranks the pages for the search without front matter, which GitHub would display, and adds the page of the Javadoc."""
+from fnmatch import fnmatch
+
+from mkdocs.structure.files import File
+
+
+def on_files(files, config):
+    # .ci/site overwrites this page with the Javadoc.
+    files.append(File.generated(config, "api.md", content="# API Javadoc\n\n`.ci/site quick` leaves it out."))
+
+
+def on_page_markdown(markdown, page, config, files):
+    for pattern, settings in config.extra["search"].items():
+        if fnmatch(page.file.src_uri, pattern):
+            page.meta["search"] = settings
