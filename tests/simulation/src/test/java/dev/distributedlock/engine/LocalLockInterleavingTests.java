@@ -170,6 +170,7 @@ class LocalLockInterleavingTests {
 				.renew(false)
 				.holdAtLeast(Duration.ZERO)
 				.maxHold(Duration.ZERO)
+				.warnAfter(Duration.ZERO)
 				.build();
 			return new Waiter(ResolvedRequest.of(request, options, null), 0, TIMEOUT.toNanos());
 		}
