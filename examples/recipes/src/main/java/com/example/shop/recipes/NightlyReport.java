@@ -17,6 +17,7 @@ public class NightlyReport {
 		this.jdbc = jdbc;
 	}
 
+	// tag::job[]
 	@Scheduled(cron = "0 0 3 * * *")
 	@ScheduledLock(name = "report")
 	public void write() {
@@ -24,5 +25,6 @@ public class NightlyReport {
 			.param(LocalDate.now())
 			.update();
 	}
+	// end::job[]
 
 }
