@@ -22,6 +22,7 @@ import javax.sql.DataSource;
 import dev.distributedlock.StaleTokenException;
 import dev.distributedlock.fencing.FencingGuard;
 import dev.distributedlock.fencing.FencingToken;
+import dev.distributedlock.internal.Guides;
 import dev.distributedlock.transaction.DataSourceTransactions;
 import org.jspecify.annotations.Nullable;
 
@@ -118,12 +119,11 @@ public final class JdbcFencingGuard implements FencingGuard {
 			}
 		}
 		catch (BadSqlGrammarException ex) {
-			throw new IllegalStateException(
-					"The fencing guard cannot use the table '" + this.table
-							+ "'. Create it with your migration tool: schema-*.sql in the package "
-							+ getClass().getPackageName()
-							+ " contains the DDL, and 'distributed-lock.fencing.jdbc.initialize-schema=always' runs it",
-					ex);
+			throw new IllegalStateException("The fencing guard cannot use the table '" + this.table
+					+ "'. Create it with your migration tool, as shown in " + Guides.URL
+					+ "guides/fencing.md#a-relational-database"
+					+ " - or set distributed-lock.fencing.jdbc.initialize-schema=embedded to create '" + DEFAULT_TABLE
+					+ "' at startup in an in-memory database such as H2 ('always' for any database)", ex);
 		}
 	}
 

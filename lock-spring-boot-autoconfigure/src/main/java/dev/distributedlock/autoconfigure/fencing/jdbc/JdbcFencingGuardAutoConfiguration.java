@@ -65,7 +65,7 @@ public final class JdbcFencingGuardAutoConfiguration {
 		return new JdbcFencingGuard(dataSource, qualified(properties.table(), environment));
 	}
 
-	private static String qualified(String table, Environment environment) {
+	static String qualified(String table, Environment environment) {
 		return DatabaseSchema.qualify(environment.getProperty(DatabaseSchema.PROPERTY), table);
 	}
 
@@ -73,6 +73,11 @@ public final class JdbcFencingGuardAutoConfiguration {
 	@Conditional(OnSchemaInitialization.class)
 	DataSourceScriptDatabaseInitializer distributedLockFencingSchemaInitializer(DataSource dataSource,
 			JdbcFencingGuardProperties properties, Environment environment) {
+		return initializer(dataSource, properties, environment);
+	}
+
+	static DataSourceScriptDatabaseInitializer initializer(DataSource dataSource, JdbcFencingGuardProperties properties,
+			Environment environment) {
 		String table = qualified(JdbcFencingGuard.DEFAULT_TABLE, environment);
 		PlatformPlaceholderDatabaseDriverResolver platforms = new PlatformPlaceholderDatabaseDriverResolver();
 		DatabaseInitializationSettings settings = new DatabaseInitializationSettings();

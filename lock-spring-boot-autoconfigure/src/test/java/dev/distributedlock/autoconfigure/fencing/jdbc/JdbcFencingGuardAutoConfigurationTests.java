@@ -67,7 +67,8 @@ class JdbcFencingGuardAutoConfigurationTests {
 				.doesNotHaveBean(DataSourceScriptDatabaseInitializer.class);
 			assertThatIllegalStateException().isThrownBy(() -> check(context))
 				.withMessageContaining("'lock_fence'")
-				.withMessageContaining("distributed-lock.fencing.jdbc.initialize-schema");
+				.withMessageContaining(INITIALIZE + "embedded")
+				.withMessageContaining("fencing.md#a-relational-database");
 		});
 	}
 
@@ -163,6 +164,20 @@ class JdbcFencingGuardAutoConfigurationTests {
 		down.run((context) -> assertThat(context).getFailure().hasMessageContaining("is unavailable"));
 		down.withPropertyValues("distributed-lock.jdbc.fail-fast=false")
 			.run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	@Test
+	void sliceRunsTheScriptOnlyIfItNeedsTheGuard() {
+		ApplicationContextRunner slice = new ApplicationContextRunner().withPropertyValues(INITIALIZE + "always")
+			.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class,
+					DataSourceTransactionManagerAutoConfiguration.class, SliceFencingGuardAutoConfiguration.class));
+		slice.run(JdbcFencingGuardAutoConfigurationTests::check);
+		slice.withPropertyValues("distributed-lock.jdbc.schema=production")
+			.run((context) -> assertThat(context).hasNotFailed());
+		slice.withUserConfiguration(OwnGuard.class)
+			.run((context) -> assertThat(context).hasSingleBean(JdbcFencingGuard.class));
+		slice.withConfiguration(AutoConfigurations.of(JdbcFencingGuardAutoConfiguration.class))
+			.run(JdbcFencingGuardAutoConfigurationTests::check);
 	}
 
 	private static void check(ApplicationContext context) {
