@@ -39,8 +39,9 @@ final class LockRuntimeHints implements RuntimeHintsRegistrar {
 	/** Types whose presence is tested. */
 	private static final List<String> DETECTED = List.of("com.fasterxml.jackson.databind.ObjectMapper",
 			"com.mongodb.reactivestreams.client.MongoClient", "com.rabbitmq.stream.Resource",
-			"io.lettuce.core.RedisClient", "jakarta.persistence.EntityManager", "javax.cache.CacheManager",
-			"javax.cache.Caching", "kotlinx.coroutines.reactor.MonoKt", "org.apache.catalina.WebResourceRoot",
+			"dev.distributedlock.idempotency.Idempotent", "io.lettuce.core.RedisClient",
+			"jakarta.persistence.EntityManager", "javax.cache.CacheManager", "javax.cache.Caching",
+			"kotlinx.coroutines.reactor.MonoKt", "org.apache.catalina.WebResourceRoot",
 			"org.apache.shardingsphere.driver.jdbc.core.connection.ShardingSphereConnection",
 			"org.eclipse.jetty.util.thread.ThreadPool", "org.hibernate.Hibernate", "org.hibernate.Session",
 			"org.postgresql.PGConnection", "org.redisson.Redisson", "org.redisson.jcache.JCachingProvider",
@@ -48,8 +49,10 @@ final class LockRuntimeHints implements RuntimeHintsRegistrar {
 			"org.springframework.boot.autoconfigure.jackson.JacksonAutoConfiguration",
 			"org.springframework.boot.jdbc.DatabaseDriver",
 			"org.springframework.boot.mongodb.autoconfigure.MongoProperties",
-			"org.springframework.data.mongodb.core.MongoTemplate", "org.springframework.http.ResponseEntity",
-			"org.springframework.jdbc.core.JdbcTemplate", "org.springframework.orm.jpa.EntityManagerHolder",
+			"org.springframework.data.mongodb.core.MongoTemplate",
+			"org.springframework.data.redis.connection.RedisConnectionFactory",
+			"org.springframework.http.ResponseEntity", "org.springframework.jdbc.core.JdbcTemplate",
+			"org.springframework.orm.jpa.EntityManagerHolder",
 			"org.springframework.security.core.context.SecurityContextHolder", "reactor.core.publisher.Flux",
 			"reactor.core.scheduler.Schedulers", "redis.clients.jedis.Jedis");
 

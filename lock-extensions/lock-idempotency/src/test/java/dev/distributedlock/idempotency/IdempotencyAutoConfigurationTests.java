@@ -175,6 +175,14 @@ class IdempotencyAutoConfigurationTests {
 		refuses(Nameless.class, "Nameless.next", "@Idempotent has no name");
 	}
 
+	@Test
+	void adviceForAPlainTextKeyKeepsTheNameAndIsNeverAConstant() {
+		this.runner.withUserConfiguration(PlainKeys.class)
+			.run((context) -> assertThat(context).getFailure()
+				.hasStackTraceContaining("Write key = \"order-#{#id}\"")
+				.hasStackTraceContaining("the parameter that identifies the request"));
+	}
+
 	private void refuses(Class<?> bean, String... words) {
 		this.runner.withUserConfiguration(bean)
 			.run((context) -> assertThat(
@@ -349,6 +357,20 @@ class IdempotencyAutoConfigurationTests {
 		@Transactional
 		@Idempotent(name = "submitted", key = "#p0")
 		public void pay(String order) {
+		}
+
+	}
+
+	static class PlainKeys {
+
+		@Transactional
+		@Idempotent(name = "payments", key = "order-#id")
+		public void pay(String id) {
+		}
+
+		@Transactional
+		@Idempotent(name = "refunds", key = "Idempotency-Key")
+		public void refund(String id) {
 		}
 
 	}

@@ -16,6 +16,8 @@
 package dev.distributedlock.interceptor.expression;
 
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -23,8 +25,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import dev.distributedlock.LockKey;
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.InvalidLockDeclarationException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +36,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.ResolvableType;
 import org.springframework.expression.EvaluationException;
 import org.springframework.expression.Expression;
+import org.springframework.expression.ParseException;
 import org.springframework.expression.spel.SpelNode;
 import org.springframework.expression.spel.ast.Assign;
 import org.springframework.expression.spel.ast.BeanReference;
@@ -48,6 +53,7 @@ import org.springframework.expression.spel.ast.Ternary;
 import org.springframework.expression.spel.ast.TypeReference;
 import org.springframework.expression.spel.ast.VariableReference;
 import org.springframework.expression.spel.standard.SpelExpression;
+import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.expression.spel.support.StandardTypeLocator;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
@@ -76,6 +82,8 @@ final class ExpressionCheck {
 
 	private final String source;
 
+	private final @Nullable LockKey lockName;
+
 	private final LockVariables variables;
 
 	private final BeanFactory beans;
@@ -85,12 +93,15 @@ final class ExpressionCheck {
 	/**
 	 * Creates an instance.
 	 * @param source the whole expression
+	 * @param lockName the name of the lock, if it has one
 	 * @param variables the parameters of the method
 	 * @param beans the beans that the expression may refer to
 	 * @param declaration where the lock is declared
 	 */
-	ExpressionCheck(String source, LockVariables variables, BeanFactory beans, DeclarationSite declaration) {
+	ExpressionCheck(String source, @Nullable LockKey lockName, LockVariables variables, BeanFactory beans,
+			DeclarationSite declaration) {
 		this.source = source;
+		this.lockName = lockName;
 		this.variables = variables;
 		this.beans = beans;
 		this.declaration = declaration;
@@ -140,12 +151,33 @@ final class ExpressionCheck {
 			throw this.declaration.invalid("key", this.source,
 					"reads the property '" + property.getName() + "' (at position " + node.getStartPosition()
 							+ ") of the call, which has only " + Root.PROPERTIES,
-					"A parameter is written as #" + property.getName() + ". A constant is written in quotes: \"'"
-							+ property.getName() + "'\", or better as name = \"" + property.getName() + "\".");
+					advice().orElse(
+							"A parameter is written as #" + property.getName() + ". A constant is written in quotes."));
 		}
 		for (int i = 0; i < node.getChildCount(); i++) {
 			check(node.getChild(i), onRoot && !(node instanceof CompoundExpression && i > 0)
 					&& !(node instanceof Projection) && !(node instanceof Selection));
+		}
+	}
+
+	/** Returns what to write instead of the invalid expression, if that is clear. */
+	Optional<String> advice() {
+		return new KeyAdvice(this.lockName, this.variables, this.declaration, this::findType).insteadOf(this.source);
+	}
+
+	private Optional<Class<?>> findType(String path) {
+		if (!this.variables.contains(path.substring(1).split("\\.", -1)[0])) {
+			return Optional.empty();
+		}
+		try {
+			List<PropertyOrFieldReference> missing = new ArrayList<>();
+			Class<?> type = typeOf(new SpelExpressionParser().parseRaw(path).getAST(),
+					(property, owner) -> missing.add(property));
+			return missing.isEmpty() ? Optional.of(type) : Optional.empty();
+		}
+		catch (ParseException ex) {
+			// A part of the path is an operator, such as 'mod'.
+			return Optional.empty();
 		}
 	}
 

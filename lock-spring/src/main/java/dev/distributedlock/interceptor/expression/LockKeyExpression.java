@@ -96,13 +96,14 @@ public final class LockKeyExpression implements LockKeys {
 	public static LockKeys parse(String source, @Nullable LockKey name, BeanFactory beans,
 			DeclarationSite declaration) {
 		LockVariables variables = new LockVariables(declaration.method(), declaration.type());
-		List<Expression> parts = parts(source, declaration);
-		parts.forEach((part) -> new ExpressionCheck(source, variables, beans, declaration).check(part));
+		ExpressionCheck check = new ExpressionCheck(source, name, variables, beans, declaration);
+		List<Expression> parts = parts(source, check, declaration);
+		parts.forEach(check::check);
 		return new LockKeyExpression(parts, variables,
 				new LockKeyConversion("Lock key \"" + source + "\" of " + declaration.location(), name), beans);
 	}
 
-	private static List<Expression> parts(String source, DeclarationSite declaration) {
+	private static List<Expression> parts(String source, ExpressionCheck check, DeclarationSite declaration) {
 		// The compiler stays off, even if a system property enables it. Code that SpEL
 		// has compiled for the classes of earlier values can produce different keys than
 		// a fresh instance, which interprets the expression. Spring Framework 7.0 lacks
@@ -120,8 +121,8 @@ public final class LockKeyExpression implements LockKeys {
 		catch (RuntimeException ex) {
 			String reason = (ex instanceof ExpressionException known)
 					? known.getSimpleMessage() + " (at position " + known.getPosition() + ")" : ex.toString();
-			throw declaration.invalid("key", source, "is not a valid expression: " + reason,
-					"Write an expression such as #order.id, or a constant in quotes: \"'nightly'\".", ex);
+			throw declaration.invalid("key", source, "is not a valid expression: " + reason, check.advice()
+				.orElse("Write an expression such as #order.id, or a constant in quotes: \"'nightly'\"."), ex);
 		}
 	}
 

@@ -20,6 +20,7 @@
  * LockKeyExpression    the LockKeys of an expression, with the same variables as cache expressions
  * LockVariables        the parameters of the method; Root: what #root has
  * ExpressionCheck      finds misspelled parameters and constants without quotes before the first call
+ * KeyAdvice            suggests a declaration for a key that was written as plain text
  * StableMethods        rejects strings and hashes that depend on object identity; EnumComparator
  * LockKeyConversion    converts the value of an expression to keys; KeyStrings: within an expression
  * </pre>
