@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 
 import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockStoreException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -47,6 +48,18 @@ class LockExceptionHandlerLogTests {
 			.asString()
 			.contains("503", "Lock 'orders' not acquired: the store is unavailable");
 		assertThat(warnings(output)).doesNotContain("\tat ", "Caused by");
+	}
+
+	@Test
+	void burstOfConflictsLogsOneLineWithTheLockAndItsHolder(CapturedOutput output) {
+		LockExceptionHandler handler = new LockExceptionHandler(false, Stream.empty());
+		LockHolder holder = new LockHolder("shop-7", 41, null, null);
+		for (int i = 0; i < 3; i++) {
+			handler.respond(new LockBusyException("Lock 'orders' not acquired", "orders", null, holder));
+		}
+		assertThat(output.getAll().lines().filter((line) -> line.contains("INFO"))).singleElement()
+			.asString()
+			.contains("409", "'orders'", "shop-7", "41", "troubleshooting.md#requests-get-status-409");
 	}
 
 	/**
