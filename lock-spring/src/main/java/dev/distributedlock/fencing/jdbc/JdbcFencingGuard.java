@@ -121,9 +121,9 @@ public final class JdbcFencingGuard implements FencingGuard {
 		catch (BadSqlGrammarException ex) {
 			throw new IllegalStateException("The fencing guard cannot use the table '" + this.table
 					+ "'. Create it with your migration tool, as shown in " + Guides.URL
-					+ "guides/fencing.md#a-relational-database"
-					+ " - or set distributed-lock.fencing.jdbc.initialize-schema=embedded to create '" + DEFAULT_TABLE
-					+ "' at startup in an in-memory database such as H2 ('always' for any database)", ex);
+					+ "guides/fencing.md#create-the-table, or set distributed-lock.fencing.jdbc.initialize-schema=embedded to create '"
+					+ DEFAULT_TABLE + "' at startup in an in-memory database such as H2 ('always' for any database)",
+					ex);
 		}
 	}
 

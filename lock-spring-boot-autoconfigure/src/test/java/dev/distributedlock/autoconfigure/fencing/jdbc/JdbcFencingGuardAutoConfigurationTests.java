@@ -68,7 +68,7 @@ class JdbcFencingGuardAutoConfigurationTests {
 			assertThatIllegalStateException().isThrownBy(() -> check(context))
 				.withMessageContaining("'lock_fence'")
 				.withMessageContaining(INITIALIZE + "embedded")
-				.withMessageContaining("fencing.md#a-relational-database");
+				.withMessageContaining("fencing.md#create-the-table");
 		});
 	}
 
