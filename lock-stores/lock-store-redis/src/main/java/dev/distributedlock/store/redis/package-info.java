@@ -69,16 +69,15 @@
  * <pre>
  * ACL SETUSER app on &gt;secret resetkeys ~lock:* resetchannels &amp;lock:* -&#64;all
  *   +evalsha +eval +script|load +get +getset +set +del +exists +zadd +zpopmin +zrange +zrem
+ *   +hget +hset +hdel +hgetall
  *   +pexpire +pttl +time +publish +pubsub +subscribe +unsubscribe +ping +info
  * </pre>
  *
  * A database other than 0 also requires {@code +select}. Only with {@code +info}, a lost
  * gate is not mistaken for a restart, and the probe reports version and role, and warns
- * about an eviction policy that may evict locks. Locks with several holders, Sentinel,
- * replicas and clusters need {@code +hget +hset
- * +hdel +hgetall}. Grants that count only when replicas have them need {@code +wait}.
- * Listing all locks needs {@code +scan} and {@code +hgetall}. Sentinel and clusters also
- * need their topology commands; see the client's documentation.
+ * about an eviction policy that may evict locks. Grants that count only when replicas
+ * have them need {@code +wait}. Listing all locks needs {@code +scan}. Sentinel and
+ * clusters also need their topology commands; see {@code docs/reference/stores/redis.md}.
  */
 @NullMarked
 package dev.distributedlock.store.redis;

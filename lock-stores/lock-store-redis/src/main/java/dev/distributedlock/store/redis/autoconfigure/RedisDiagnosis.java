@@ -23,6 +23,7 @@ import javax.net.ssl.SSLException;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
 import dev.distributedlock.internal.Causes;
+import dev.distributedlock.internal.Guides;
 import dev.distributedlock.store.redis.autoconfigure.LockRedisClient.Origin;
 import org.jspecify.annotations.Nullable;
 
@@ -228,7 +229,8 @@ final class RedisDiagnosis {
 		if (Causes.mention(failure, "Can't connect to servers")) {
 			return new Finding("none of the servers could be used.",
 					"Check 'spring.data.redis.*'. A cluster with a single node must know its address: set "
-							+ "'cluster-announce-ip' on the server.");
+							+ "'cluster-announce-ip' on the server. If the log has NOPERM, grant the permissions in "
+							+ Guides.URL + "reference/stores/redis.md#server");
 		}
 		return new Finding(root(failure) + ".", "Check 'spring.data.redis.*'.");
 	}
