@@ -11,7 +11,6 @@
 	<description>The code of docs/migration, next to the libraries that it replaces</description>
 
 	<properties>
-		<shedlock.version>7.10.1</shedlock.version>
 		<lock4j.version>2.2.7</lock4j.version>
 	</properties>
 

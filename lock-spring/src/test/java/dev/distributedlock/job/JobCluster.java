@@ -33,7 +33,6 @@ import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.support.LockTemplate;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.scheduling.config.Task;
 import org.springframework.util.ReflectionUtils;
@@ -75,7 +74,12 @@ final class JobCluster {
 	Instance start(Duration lag, Consumer<Instance> work) {
 		Instance instance = new Instance(lag, work);
 		this.instances.add(instance);
-		this.time.start(lag, () -> instance.clock.follow(this.schedule, this.length.toNanos(), instance::call));
+		this.time.start(lag, () -> {
+			instance.job.activity().schedulerStarts(instance.clock.now());
+			SimulatedScheduler scheduler = new SimulatedScheduler(instance.clock, this.length);
+			scheduler.add(this.schedule, instance::call);
+			scheduler.start(1);
+		});
 		return instance;
 	}
 
@@ -128,7 +132,7 @@ final class JobCluster {
 			throw new UncheckedIOException(new IOException("planned by test"));
 		}
 
-		private void call(@Nullable Instant due) {
+		private void call(Instant due) {
 			if (this.crashed) {
 				return;
 			}
@@ -139,7 +143,7 @@ final class JobCluster {
 			try (JobRun run = this.jobs.begin(this.job)) {
 				run.proceed(new JobCall(this.job.key(), (request) -> locks.acquire("job", List.of(request)),
 						this.registry::findHolder, () -> {
-							this.runs.add((due != null) ? due : this.clock.now());
+							this.runs.add(SimulatedClock.isCron(JobCluster.this.schedule) ? due : this.clock.now());
 							this.work.accept(this);
 							return null;
 						}, null));

@@ -18,13 +18,15 @@ package dev.distributedlock.job;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import dev.distributedlock.job.JobSimulation.Faults;
+import dev.distributedlock.LockOptions;
+import dev.distributedlock.job.JobScenario.Faults;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +40,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that jobs never overlap, that no scheduled time or interval runs twice even if
- * runs fail, and that a missing run has a warning unless its instance has crashed. Set
+ * runs fail, and that a missing run has a warning unless its instance has crashed.
+ * Without faults, compares waiting, lost runs and warnings with ShedLock. Set
  * {@code test.job.seeds} for more simulations.
  */
 @Tag("merge")
@@ -50,30 +53,24 @@ class JobSimulationTests {
 
 	private final Logger jobs = (Logger) Job.logger;
 
-	private final AppenderBase<ILoggingEvent> warnings = new AppenderBase<>() {
+	private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
 		@Override
 		protected void append(ILoggingEvent event) {
-			// An announced retry does not say that the run is missing.
-			if (event.getLevel() == Level.WARN && event.getMessage().startsWith("Skipped")) {
-				JobSimulation.warned();
-			}
-			else if (event.getMessage().endsWith("for the same holder")) {
-				JobSimulation.warnedBefore();
-			}
+			Optional.ofNullable(SimulatedCall.current.get()).ifPresent((call) -> call.log.add(event));
 		}
 	};
 
 	@BeforeEach
-	void captureWarnings() {
+	void captureLog() {
 		this.library.setAdditive(false);
-		this.warnings.start();
+		this.appender.start();
 		this.jobs.setLevel(Level.DEBUG);
-		this.jobs.addAppender(this.warnings);
+		this.library.addAppender(this.appender);
 	}
 
 	@AfterEach
 	void restoreLogging() {
-		this.jobs.detachAppender(this.warnings);
+		this.library.detachAppender(this.appender);
 		this.jobs.setLevel(null);
 		this.library.setAdditive(true);
 	}
@@ -84,11 +81,11 @@ class JobSimulationTests {
 		List<String> violations = new ArrayList<>();
 		long runs = 0;
 		for (int seed = 0; seed < SEEDS; seed++) {
-			JobSimulation simulation = new JobSimulation(seed, faults);
-			for (String violation : simulation.run()) {
+			JobSimulation simulation = JobSimulation.run(new RandomScenarios(seed).deployment(faults));
+			for (String violation : simulation.violations()) {
 				violations.add("seed " + seed + ": " + violation);
 			}
-			runs += simulation.runs();
+			runs += simulation.runs().size();
 			assertThat(simulation.keys()).as("keys of seed %d", seed).isLessThan(300);
 		}
 		assertThat(violations).isEmpty();
@@ -99,7 +96,9 @@ class JobSimulationTests {
 	@ValueSource(strings = { "lost", "overlap" })
 	void leaseThatIsShorterThanTheOutageIsDetected(String violation) {
 		assertThat(IntStream.range(0, 40)
-			.mapToObj((seed) -> new JobSimulation(seed, Faults.OUTAGE, Duration.ofSeconds(30)).run())
+			.mapToObj((seed) -> new RandomScenarios(seed).deployment(Faults.OUTAGE)
+				.with("report", LockOptions.builder().leaseTime(Duration.ofSeconds(30))))
+			.map((scenario) -> JobSimulation.run(scenario).violations())
 			.anyMatch((found) -> found.stream().anyMatch((it) -> it.startsWith(violation)))).isTrue();
 	}
 
@@ -107,7 +106,7 @@ class JobSimulationTests {
 	void runThatIsSkippedWithoutAWarningIsDetected() {
 		this.jobs.setLevel(Level.OFF);
 		assertThat(IntStream.range(0, 40)
-			.mapToObj((seed) -> new JobSimulation(seed, Faults.STALLS).run())
+			.mapToObj((seed) -> JobSimulation.run(new RandomScenarios(seed).deployment(Faults.STALLS)).violations())
 			.filter((found) -> !found.isEmpty())
 			.findFirst()).hasValueSatisfying(
 					(found) -> assertThat(found).allMatch((it) -> it.startsWith("missing without a warning")));

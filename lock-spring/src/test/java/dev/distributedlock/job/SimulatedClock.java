@@ -18,9 +18,6 @@ package dev.distributedlock.job;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.function.Consumer;
-
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.scheduling.config.CronTask;
 import org.springframework.scheduling.config.FixedDelayTask;
@@ -30,9 +27,8 @@ import org.springframework.scheduling.support.CronExpression;
 import org.springframework.scheduling.support.CronTrigger;
 
 /**
- * The clock of one instance in virtual time, which calls jobs at the same times as
- * Spring's scheduler. A schedule is a cron expression, {@code rate PT1H} or
- * {@code delay PT1H}.
+ * The clock of one instance in virtual time. A schedule is a cron expression,
+ * {@code rate PT1H} or {@code delay PT1H}.
  */
 record SimulatedClock(VirtualScheduler time, Instant start) implements JobClock {
 
@@ -63,19 +59,12 @@ record SimulatedClock(VirtualScheduler time, Instant start) implements JobClock 
 		return true;
 	}
 
-	/** Calls a job with each of its cron times, or with {@code null} for an interval. */
-	void follow(String schedule, long stop, Consumer<@Nullable Instant> job) {
-		boolean cron = !schedule.contains("PT");
-		Instant due = cron ? next(schedule) : now();
-		while (this.time.nanos() < stop && due.isBefore(this.start.plusNanos(stop))) {
-			pause(Duration.between(now(), due));
-			job.accept(cron ? due : null);
-			due = cron ? next(schedule) : (schedule.startsWith("rate") ? due : now()).plus(interval(schedule));
-		}
+	static boolean isCron(String schedule) {
+		return !schedule.contains("PT");
 	}
 
-	private Instant next(String cron) {
-		return CronExpression.parse(cron).next(now().atZone(ZoneOffset.UTC)).toInstant();
+	static Instant next(String cron, Instant after) {
+		return CronExpression.parse(cron).next(after.atZone(ZoneOffset.UTC)).toInstant();
 	}
 
 }
