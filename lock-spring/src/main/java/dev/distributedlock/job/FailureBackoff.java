@@ -15,6 +15,12 @@
  */
 package dev.distributedlock.job;
 
+import java.time.Duration;
+import java.time.Instant;
+
+import dev.distributedlock.job.JobStatus.Run;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Lets other instances take over a job whose last scheduled run has failed here.
  * Thread-safe.
@@ -27,6 +33,9 @@ final class FailureBackoff {
 	 * because the others may be gone by then. Instead, it gives them a HeadStart. That is too short
 	 * for an interval whose instances are out of phase, so from the second failure on, it also
 	 * skips one turn. A run that has begun always keeps its claims.
+	 *
+	 * A run that outlasts a fixed rate is followed by the next one at once. If it fails, the
+	 * instance therefore pauses for a whole interval, within which every other one is due.
 	 */
 
 	/**
@@ -43,7 +52,17 @@ final class FailureBackoff {
 
 	private boolean skipsNextTurn;
 
-	synchronized void record(JobOutcome outcome) {
+	private Instant endOfPause = Instant.MIN;
+
+	private boolean paused;
+
+	synchronized void record(JobOutcome outcome, @Nullable Run run, Schedule schedule) {
+		if (run != null) {
+			Duration interval = schedule.claimedInterval();
+			boolean outlasted = schedule.hasFixedRate() && run.duration().compareTo(interval) > 0;
+			this.endOfPause = outlasted ? run.startedAt().plus(run.duration()).plus(interval) : Instant.MIN;
+			this.paused = false;
+		}
 		if (outcome == JobOutcome.SUCCEEDED) {
 			this.failures = 0;
 		}
@@ -65,8 +84,14 @@ final class FailureBackoff {
 		return this.elsewhere > 0;
 	}
 
-	synchronized boolean skipsNextTurn() {
-		return this.skipsNextTurn;
+	/** Returns whether this turn is left to another instance, which is known to exist. */
+	synchronized boolean skipTurnIfDue(Instant now) {
+		this.paused = now.isBefore(this.endOfPause);
+		return this.paused || this.skipsNextTurn;
+	}
+
+	synchronized boolean isPaused(Instant now) {
+		return this.paused && now.isBefore(this.endOfPause);
 	}
 
 }

@@ -23,10 +23,12 @@ import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockLease;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.internal.call.LeaseGroup;
 import dev.distributedlock.job.ClaimOutcome.NotNeeded;
 import dev.distributedlock.job.ClaimOutcome.Skipped;
+import dev.distributedlock.job.JobActivity.OwnClaim;
 
 /**
  * Delays or skips a run during a {@link FailureBackoff}, so that another instance can
@@ -38,6 +40,9 @@ final class HeadStart {
 	 * The delay occupies a scheduler thread, which a single instance must not do in vain. But an
 	 * instance that wins every run never sees the others. One of those therefore holds a standby
 	 * claim, which blocks nothing and only shows that it exists.
+	 *
+	 * Skipping a turn costs a run if nobody takes it. For an interval, the standby claim therefore
+	 * ends before two runs can have failed, so that one from before a restart does not count.
 	 */
 
 	private static final Duration STEP = Duration.ofMillis(100);
@@ -70,7 +75,9 @@ final class HeadStart {
 		}
 		Duration time = standbyTime();
 		try (LeaseGroup held = call.acquire(this.job.options().claim(standbyKey(call)).waitTime(Duration.ZERO))) {
-			held.all().get(0).holdAtLeast(time);
+			LockLease lease = held.all().get(0);
+			this.job.activity().claimed(lease.key(), new OwnClaim(lease.token(), this.clock.now().plus(time)));
+			lease.holdAtLeast(time);
 		}
 		catch (LockBusyException ex) {
 			// A claim that was granted just now may not have its final length yet.
@@ -92,7 +99,10 @@ final class HeadStart {
 			return new NotNeeded();
 		}
 		try {
-			boolean standby = usesStandbyClaim() && call.holders().apply(standbyKey(call)).isPresent();
+			// There is a short gap between two standby claims, which must not end a
+			// pause.
+			boolean standby = this.job.backoff().isPaused(this.clock.now())
+					|| (usesStandbyClaim() && lookUpStandby(call));
 			boolean alone = usesStandbyClaim() && !standby && !this.job.backoff().isTakenOver();
 			Duration left = alone ? Duration.ZERO : this.schedule.headStart(this.clock.now());
 			while (left.compareTo(Duration.ZERO) > 0 && !this.schedulerIsLate.getAsBoolean()) {
@@ -103,9 +113,10 @@ final class HeadStart {
 				left = left.minus(Duration.between(asked, this.clock.now()));
 				left = this.clock.pause(Schedule.shorter(left, STEP)) ? left.minus(STEP) : Duration.ZERO;
 			}
-			if (standby && this.schedule.hasOnlyIntervals() && this.job.backoff().skipsNextTurn()) {
-				Job.logger.warn("Skipped a run of job {}, because it keeps failing on this instance. Another instance "
-						+ "can take over; otherwise the next run happens here", this.job.site().label());
+			if (standby && this.schedule.hasOnlyIntervals() && this.job.backoff().skipTurnIfDue(this.clock.now())) {
+				this.job.activity().turnUsed(this.clock.now());
+				Job.logger.warn("Skipped a run of job {}, because it has failed on this instance. Another instance "
+						+ "can take over; otherwise a later run happens here", this.job.site().label());
 				return new Skipped(JobOutcome.SKIPPED);
 			}
 		}
@@ -116,6 +127,19 @@ final class HeadStart {
 	}
 
 	/**
+	 * This instance's own claim keeps others from showing themselves. For a cron
+	 * schedule, that lasts several periods, so it counts: another instance has won a run
+	 * within them.
+	 */
+	private boolean lookUpStandby(JobCall call) {
+		OwnClaim own = this.schedule.claimedInterval().isZero() ? null : this.job.activity().ownClaim(standbyKey(call));
+		return call.holders()
+			.apply(standbyKey(call))
+			.filter((holder) -> own == null || holder.token() != own.token())
+			.isPresent();
+	}
+
+	/**
 	 * A rare job always gives the head start, because no claim lasts until its next run.
 	 */
 	private boolean usesStandbyClaim() {
@@ -123,7 +147,10 @@ final class HeadStart {
 	}
 
 	private Duration standbyTime() {
-		return this.job.options().allowed(this.schedule.period(Duration.ZERO).multipliedBy(STANDBY_PERIODS));
+		Duration period = this.schedule.period(Duration.ZERO);
+		return this.job.options()
+			.allowed(this.schedule.hasOnlyIntervals() ? period.plus(this.schedule.timeToNext(this.clock.now()))
+					: period.multipliedBy(STANDBY_PERIODS));
 	}
 
 	private static LockKey standbyKey(JobCall call) {

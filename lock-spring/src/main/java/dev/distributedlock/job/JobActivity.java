@@ -47,6 +47,8 @@ public final class JobActivity {
 
 	private @Nullable Instant lastCallEnded;
 
+	private @Nullable Instant lastTurn;
+
 	private @Nullable Instant runningSince;
 
 	private @Nullable Run lastRun;
@@ -106,6 +108,15 @@ public final class JobActivity {
 	synchronized boolean awaitsFirstCall(Schedule schedule, Instant now) {
 		Instant first = nextCall(schedule, this.scheduledSince);
 		return !this.inScheduledCall && this.lastCallEnded == null && first != null && first.isBefore(now);
+	}
+
+	/** Records that a scheduled call has claimed its run, or has left it to others. */
+	synchronized void turnUsed(Instant now) {
+		this.lastTurn = now;
+	}
+
+	synchronized boolean isBacklog(Schedule schedule, Instant now) {
+		return this.lastTurn != null && schedule.isBacklog(this.scheduledSince, this.lastTurn, now);
 	}
 
 	synchronized void runBegins(Instant started) {

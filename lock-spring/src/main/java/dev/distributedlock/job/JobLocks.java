@@ -31,12 +31,13 @@ import dev.distributedlock.store.StoreTraits;
 
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.core.Ordered;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The jobs of an application. Thread-safe.
  */
-public final class JobLocks implements ApplicationListener<ContextRefreshedEvent> {
+public final class JobLocks implements ApplicationListener<ContextRefreshedEvent>, Ordered {
 
 	private final JobSchedules schedules;
 
@@ -83,6 +84,15 @@ public final class JobLocks implements ApplicationListener<ContextRefreshedEvent
 				new JobOptions(declared, this.settings, this.store), sharesName, this.schedules, this.clock));
 		this.observers.forEach((observer) -> observer.accept(job));
 		return job;
+	}
+
+	/**
+	 * Just before the listener that starts Spring's scheduler, because others may be
+	 * slow.
+	 */
+	@Override
+	public int getOrder() {
+		return LOWEST_PRECEDENCE - 1;
 	}
 
 	/** Spring starts its scheduler now, which is when initial delays begin. */

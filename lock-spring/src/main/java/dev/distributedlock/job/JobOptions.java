@@ -76,6 +76,12 @@ final class JobOptions {
 		return Schedule.longer(ordinaryLease(), Schedule.shorter(lease, limit));
 	}
 
+	/** Returns how long a manual call waits for the job's lock. */
+	Duration waitTime() {
+		// The annotation's own wait time of zero does not apply to a job.
+		return Objects.requireNonNull(this.settings.get().resolve(this.declared.name(), LockOptions.NONE).waitTime());
+	}
+
 	/** A long lease would let the claim of a crashed instance suppress later runs. */
 	Duration claimLease() {
 		return Schedule.shorter(ordinaryLease(), Objects.requireNonNullElse(explicit().leaseTime(), ordinaryLease()));

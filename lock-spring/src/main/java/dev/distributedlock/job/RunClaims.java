@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -62,7 +63,11 @@ final class RunClaims {
 	 *
 	 * After a late run at a fixed rate, Spring returns to its schedule, so the next run begins
 	 * while the claim is still taken. A claim cannot be extended, so that run takes a second
-	 * key, which other instances look up once they have the first.
+	 * key, and whoever has one of the two keys looks up the other. Two keys are enough, because
+	 * a backlog is dropped.
+	 *
+	 * An interval is left to the store only once the run has the job's lock. If the run is skipped
+	 * instead, its claim would prevent the next call of the instance that is still working.
 	 */
 
 	/** The time that a store may need to expire a claim. */
@@ -82,6 +87,9 @@ final class RunClaims {
 	private final JobClock clock;
 
 	private final BooleanSupplier synchronous;
+
+	/** The claims that are given up if the run does not begin. */
+	private final List<LeaseGroup> pending = new ArrayList<>();
 
 	/** The claims that are renewed during the run. */
 	private final Map<Taken, LeaseGroup> open = new LinkedHashMap<>();
@@ -116,31 +124,45 @@ final class RunClaims {
 		return other.isPresent();
 	}
 
+	/** Skips the calls with which Spring makes up for missed times of a fixed rate. */
+	ClaimOutcome skipBacklog() {
+		return (!this.acquired && this.job.activity().isBacklog(this.schedule, this.clock.now())) ? backlog()
+				: new NotNeeded();
+	}
+
 	/**
 	 * Acquires all claims, unless an earlier attempt of this run has done so.
 	 * @param interval the time until the next run
 	 * @return whether the run is skipped, or needs nothing more
 	 */
 	ClaimOutcome acquire(JobCall call, Duration interval, StoreRetry retry) {
-		Map<LockKey, Claim> claims = this.acquired ? Map.of() : this.job.claims(call.key(), this.schedule);
-		for (Map.Entry<LockKey, Claim> claim : claims.entrySet()) {
+		if (this.acquired) {
+			return new NotNeeded();
+		}
+		for (Map.Entry<LockKey, Claim> claim : this.job.claims(call.key(), this.schedule).entrySet()) {
 			ClaimOutcome outcome = claim(call, claim.getKey(), claim.getValue(), interval, retry);
 			if (outcome instanceof Skipped) {
 				return outcome;
 			}
 			if (outcome instanceof Claimed claimed) {
 				Taken taken = new Taken(claim.getKey(), claim.getValue(), this.clock.now());
+				claimed.held().all().forEach(CallContext::detach);
 				if (isHeldDuringTheRun(taken.claim(), interval)) {
-					claimed.held().all().forEach(CallContext::detach);
 					synchronized (this) {
 						this.open.put(taken, claimed.held());
 					}
+				}
+				else if (taken.claim().kind() != Kind.TIME) {
+					this.pending.add(claimed.held());
 				}
 				else {
 					// The minimum hold time keeps the claim held.
 					claimed.held().close();
 				}
 			}
+		}
+		if (this.schedule.hasFixedRate()) {
+			this.job.activity().turnUsed(this.clock.now());
 		}
 		this.acquired = true;
 		return new NotNeeded();
@@ -158,6 +180,7 @@ final class RunClaims {
 	}
 
 	private ClaimOutcome claim(JobCall call, LockKey key, Claim claim, Duration interval, StoreRetry retry) {
+		LockKey requested = (claim.kind() == Kind.CATCH_UP) ? key.with(CATCH_UP) : key;
 		Duration wait = Duration.ZERO;
 		Instant doubtUntil = null;
 		while (!this.schedule.isTooLate(this.clock.now())) {
@@ -165,7 +188,7 @@ final class RunClaims {
 				return new NotNeeded();
 			}
 			try {
-				return confirm(call, call.acquire(this.options.claim(key).waitTime(wait)), claim);
+				return confirm(call, key, call.acquire(this.options.claim(requested).waitTime(wait)), claim);
 			}
 			catch (LockStoreException ex) {
 				retry.pauseOrThrow(ex);
@@ -174,7 +197,7 @@ final class RunClaims {
 				doubtUntil = Collections.min(List.of(retry.deadline(), this.clock.now().plus(longerThanALease())));
 			}
 			catch (LockBusyException ex) {
-				Duration own = timeLeftOfOwnClaim(key, ex.holder().orElse(null));
+				Duration own = timeLeftOfOwnClaim(requested, ex.holder().orElse(null));
 				if (own == null && (doubtUntil == null || isConfirmed(ex))) {
 					return claimedElsewhere(ex);
 				}
@@ -183,15 +206,13 @@ final class RunClaims {
 						return skip("the store has failed, and it is not known whether another instance has run it");
 					}
 				}
-				else if (own != null && wait.isZero() && endsSoon(claim, own, interval)) {
+				else if (own != null && wait.isZero() && endsSoon(claim, own, interval)
+						&& (claim.kind() == Kind.MINIMUM || own.compareTo(RELEASE) <= 0)) {
 					wait = RELEASE.plus(own);
 				}
-				else if (own != null && claim.kind() == Kind.INTERVAL && this.schedule.hasFixedRate()) {
-					// Runs that follow each other at once are covered well enough by one
-					// claim.
-					return (interval.minus(own).compareTo(Schedule.maxWait(interval)) <= 0) ? new NotNeeded()
-							: claim(call, key.with(CATCH_UP), new Claim(claim.id(), Kind.CATCH_UP, claim.end()),
-									interval, retry);
+				else if (own != null && hasCatchUpKey(claim)
+						&& (this.schedule.hasOnlyFixedRates() || endsSoon(claim, own, interval))) {
+					return claim(call, key, new Claim(claim.id(), Kind.CATCH_UP, claim.end()), interval, retry);
 				}
 				else {
 					return claimedHere(claim);
@@ -199,6 +220,14 @@ final class RunClaims {
 			}
 		}
 		return skipLate();
+	}
+
+	/**
+	 * A fixed delay by itself counts from the end of a run, so no call comes too soon.
+	 */
+	private boolean hasCatchUpKey(Claim claim) {
+		return claim.kind() == Kind.INTERVAL && (this.schedule.hasFixedRate() || this.schedule.tasks().size() > 1
+				|| !this.synchronous.getAsBoolean());
 	}
 
 	/** Returns {@code null} if the holder is not an earlier run of this instance. */
@@ -234,14 +263,18 @@ final class RunClaims {
 	 * that have not received a response yet retry later, possibly after the lease has
 	 * expired.
 	 */
-	private ClaimOutcome confirm(JobCall call, LeaseGroup held, Claim claim) {
+	private ClaimOutcome confirm(JobCall call, LockKey key, LeaseGroup held, Claim claim) {
 		try {
 			if (this.schedule.isTooLate(this.clock.now())) {
 				held.close();
 				return skipLate();
 			}
-			if (claim.kind() == Kind.INTERVAL && this.schedule.hasFixedRate()
-					&& lookUpOtherClaimant(call, held.all().get(0).key().with(CATCH_UP))) {
+			if (claim.kind() == Kind.CATCH_UP && lookUpOtherClaimant(call, key)) {
+				release(held);
+				return skip(
+						"another instance has asked for it at the same time, and it is not known whether that one has run it");
+			}
+			if (hasCatchUpKey(claim) && lookUpOtherClaimant(call, key.with(CATCH_UP))) {
 				release(held);
 				return new Skipped(JobOutcome.ELSEWHERE);
 			}
@@ -274,10 +307,43 @@ final class RunClaims {
 	}
 
 	/**
+	 * Gives up the claims of a run that has not got the job's lock, apart from cron
+	 * times.
+	 */
+	synchronized void releaseUnused() {
+		this.pending.forEach(RunClaims::release);
+		this.pending.clear();
+		for (Taken taken : List.copyOf(this.open.keySet())) {
+			if (taken.claim().kind() != Kind.TIME) {
+				release(Objects.requireNonNull(this.open.remove(taken)));
+			}
+		}
+		this.acquired = false;
+	}
+
+	/** Leaves the claims to the store, unless they are renewed during the run. */
+	void runBegins(LockLease lock) {
+		closePending();
+		releaseIfRevoked(lock);
+	}
+
+	private void closePending() {
+		for (LeaseGroup held : this.pending) {
+			try {
+				held.close();
+			}
+			catch (LockLostException ex) {
+				// The loss has been logged, and only the job's lock protects the work.
+			}
+		}
+		this.pending.clear();
+	}
+
+	/**
 	 * Stops renewing the claims if an operator revokes the job's lock. Otherwise the
 	 * claim of a run that hangs would still keep all instances from running the job.
 	 */
-	void releaseIfRevoked(LockLease lock) {
+	private void releaseIfRevoked(LockLease lock) {
 		lock.onLost((loss) -> {
 			// Not every store can tell the holder why its lock has ended.
 			if (loss.reason() == Reason.REVOKED || loss.reason() == Reason.NOT_HELD) {
@@ -294,6 +360,7 @@ final class RunClaims {
 
 	/** Leaves the claims to the store after an attempt. Never fails the run. */
 	void end(JobCall call) {
+		closePending();
 		Map<Taken, LeaseGroup> open;
 		List<Taken> lost;
 		synchronized (this) {
@@ -352,9 +419,22 @@ final class RunClaims {
 			}
 			return new Skipped(JobOutcome.SKIPPED);
 		}
+		if (claim.kind() != Kind.TIME && this.schedule.hasFixedRate()) {
+			return backlog();
+		}
 		return skip(
 				"its previous run on this instance was too recent for its @Scheduled. For additional runs, call the "
 						+ "method directly instead of through a ScheduledMethodRunnable");
+	}
+
+	private ClaimOutcome backlog() {
+		if (this.job.activity().markReported("backlog", true)) {
+			Job.logger.info(
+					"Skipped a run of job {}, because it was already called in this interval. The missed times of a "
+							+ "fixed rate are not made up for. Further such runs are not logged",
+					this.job.site().label());
+		}
+		return new Skipped(JobOutcome.SKIPPED);
 	}
 
 	private ClaimOutcome skipLate() {

@@ -59,12 +59,16 @@ final class RunLock {
 
 	/**
 	 * Waiting long for an earlier run, or for the lease of a crashed one, would block the
-	 * schedulers of all instances, but jobs that share a name must take turns.
+	 * schedulers of all instances, but jobs that share a name must take turns. The
+	 * registry replaces either time with a wait time that is configured for the job's
+	 * name.
 	 * @param interval the time until the next run
 	 */
 	Optional<LeaseGroup> acquireForSchedule(Duration interval) {
+		Duration wait = this.job.sharesName() ? interval
+				: Schedule.shorter(Schedule.maxWait(interval), this.job.options().waitTime());
 		try {
-			return Optional.of(acquire(this.job.sharesName() ? interval : Schedule.maxWait(interval)));
+			return Optional.of(acquire(wait));
 		}
 		catch (LockBusyException ex) {
 			if (ex.holder().map((holder) -> this.job.activity().markReported("busy", holder.token())).orElse(true)) {

@@ -69,7 +69,7 @@ record Schedule(List<Task> tasks, Instant triggered) {
 	/** The time within which all instances of a deployment start. */
 	private static final Duration DEPLOYMENT = Duration.ofMinutes(10);
 
-	/** The maximum time that a run waits for the store or for an earlier run. */
+	/** The maximum time that a run waits for the store or for a minimum hold time. */
 	private static final Duration MAX_WAIT = Duration.ofMinutes(10);
 
 	/**
@@ -217,7 +217,31 @@ record Schedule(List<Task> tasks, Instant triggered) {
 	}
 
 	boolean hasFixedRate() {
+		return this.tasks.stream().anyMatch(FixedRateTask.class::isInstance);
+	}
+
+	boolean hasOnlyFixedRates() {
 		return areAll(FixedRateTask.class);
+	}
+
+	/**
+	 * Returns whether a call at a fixed rate is for a time that an earlier run has
+	 * covered. A run covers all times up to its start, and one that is about to come.
+	 * @param since when the scheduler started
+	 * @param lastRun when this instance last used its turn
+	 */
+	boolean isBacklog(Instant since, Instant lastRun, Instant now) {
+		Duration interval = claimedInterval();
+		Duration tenth = interval.dividedBy(10);
+		// Punctual runs do not depend on the times, which shift if the wall clock is set.
+		if (!hasOnlyFixedRates() || now.isBefore(lastRun) || now.isAfter(lastRun.plus(interval).minus(tenth))) {
+			return false;
+		}
+		Duration early = shorter(tenth, CORRECTION);
+		Instant covered = lastRun.plus(early);
+		Instant next = Objects.requireNonNull(nextCall(since, null, covered));
+		boolean inInitialDelay = next.equals(nextCall(since, null, Instant.MIN));
+		return next.isAfter(now.plus(early)) && !inInitialDelay;
 	}
 
 	boolean hasOnlyIntervals() {
@@ -322,7 +346,7 @@ record Schedule(List<Task> tasks, Instant triggered) {
 				: since.plus(((DelayedTask) task).getInitialDelayDuration());
 	}
 
-	/** Returns how long a run waits for an earlier run of the same job. */
+	/** Returns the longest delay that still leaves a run close to its time. */
 	static Duration maxWait(Duration timeToNext) {
 		return shorter(timeToNext.dividedBy(10), MAX_WAIT);
 	}

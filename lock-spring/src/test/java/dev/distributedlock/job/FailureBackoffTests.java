@@ -75,6 +75,19 @@ class FailureBackoffTests {
 		assertThat(cluster.count(JobOutcome.SUCCEEDED)).isBetween(40L, 60L);
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 70, 130, 300, 615 })
+	void otherInstanceTakesOverAfterOneFailureThatOutlastsAFixedRate(int seconds) {
+		for (int lag : new int[] { 2, 20, 40 }) {
+			JobCluster cluster = new JobCluster("rate PT1M", Duration.ofSeconds(seconds + 300));
+			Instance broken = cluster.start(Duration.ZERO, (it) -> it.failAfter(Duration.ofSeconds(seconds)));
+			Instance healthy = cluster.start(Duration.ofSeconds(lag), WORKS);
+			cluster.time.run();
+			assertThat(broken.runs).as("lag of %d s", lag).hasSize(1);
+			assertThat(healthy.runs).hasSizeGreaterThanOrEqualTo(5);
+		}
+	}
+
 	@Test
 	void nightlyJobMovesToAnotherInstance() {
 		JobCluster cluster = new JobCluster("0 0 3 * * *", Duration.ofHours(25));

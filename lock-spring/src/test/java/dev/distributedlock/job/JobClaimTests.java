@@ -81,6 +81,54 @@ class JobClaimTests {
 		assertThat(started.count(JobOutcome.ELSEWHERE)).isOne();
 	}
 
+	/** The claim of the late run ends during the pause, and another instance takes it. */
+	@Test
+	void instanceThatIsPausedWhileItCatchesUpDoesNotRepeatTheRunOfAnother() {
+		JobCluster cluster = new JobCluster("rate PT1M", Duration.ofSeconds(170));
+		JobCluster.Instance paused = cluster.start(Duration.ZERO, JobClaimTests::delaySecondCall);
+		paused.beforeAcquire = (key) -> paused.clock
+			.pause(Duration.ofSeconds(key.value().endsWith("catch-up") ? 15 : 0));
+		JobCluster.Instance other = cluster.start(Duration.ofSeconds(130), (it) -> {
+		});
+		cluster.time.run();
+		assertThat(other.runs).hasSize(1);
+		assertThat(paused.runs).hasSize(2);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "rate PT1H and 0 4 3 * * *", "delay PT1H and 0 4 3 * * *" })
+	void runOfASecondScheduleDoesNotDelayTheFollowingOnes(String schedules) {
+		JobCluster cluster = new JobCluster(schedules, Duration.ofMinutes(210));
+		JobCluster.Instance instance = cluster.start(Duration.ZERO, (it) -> {
+		});
+		cluster.time.run();
+		assertThat(instance.runs).hasSize(5);
+		assertThat(instance.longestCall).isLessThan(Duration.ofSeconds(1));
+	}
+
+	@Test
+	void runAfterALateOneStillWaitsForItsMinimumHoldTime() {
+		JobCluster cluster = new JobCluster("rate PT10M", Duration.ofMinutes(25));
+		cluster.declared = cluster.declared.holdAtLeast(Duration.ofSeconds(598));
+		JobCluster.Instance instance = cluster.start(Duration.ZERO, JobClaimTests::delaySecondCall);
+		cluster.time.run();
+		assertThat(instance.runs).hasSize(3);
+		assertThat(instance.runs.get(2)).isAfter(instance.runs.get(1).plusSeconds(597));
+	}
+
+	@Test
+	void backlogWaitsOnlyOnceForABusyLock() {
+		JobCluster cluster = new JobCluster("rate PT1M", Duration.ofSeconds(1_850));
+		JobCluster.Instance instance = cluster.start(Duration.ZERO, (it) -> {
+		});
+		instance.nextCallDelay = Duration.ofMinutes(30);
+		cluster.time.start(Duration.ZERO,
+				() -> instance.registry.acquire(cluster.declared.holdAtLeast(Duration.ofHours(1))).close());
+		cluster.time.run();
+		assertThat(instance.count(JobOutcome.SKIPPED)).isEqualTo(31);
+		assertThat(Duration.ofNanos(cluster.time.nanos())).isLessThan(Duration.ofSeconds(1_806));
+	}
+
 	private static void delaySecondCall(JobCluster.Instance instance) {
 		instance.nextCallDelay = Duration.ofSeconds((instance.runs.size() == 1) ? 8 : 0);
 	}

@@ -26,11 +26,13 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 import dev.distributedlock.DistributedLockException;
+import dev.distributedlock.LockKey;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.interceptor.DeclarationSite;
+import dev.distributedlock.internal.call.LeaseGroup;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.support.LockTemplate;
 
@@ -55,7 +57,7 @@ final class JobCluster {
 
 	private final List<Instance> instances = new ArrayList<>();
 
-	private final String schedule;
+	private final List<String> schedules;
 
 	private final Duration length;
 
@@ -63,8 +65,9 @@ final class JobCluster {
 
 	StoreTraits traits = StoreTraits.PLAIN;
 
-	JobCluster(String schedule, Duration length) {
-		this.schedule = schedule;
+	/** Several schedules are separated by {@code " and "}. */
+	JobCluster(String schedules, Duration length) {
+		this.schedules = List.of(schedules.split(" and "));
 		this.length = length;
 	}
 
@@ -77,7 +80,7 @@ final class JobCluster {
 		this.time.start(lag, () -> {
 			instance.job.activity().schedulerStarts(instance.clock.now());
 			SimulatedScheduler scheduler = new SimulatedScheduler(instance.clock, this.length);
-			scheduler.add(this.schedule, instance::call);
+			this.schedules.forEach((schedule) -> scheduler.add(schedule, (due) -> instance.call(schedule, due)));
 			scheduler.start(1);
 		});
 		return instance;
@@ -110,6 +113,9 @@ final class JobCluster {
 		/** The longest time for which a call has occupied the scheduler thread. */
 		Duration longestCall = Duration.ZERO;
 
+		Consumer<LockKey> beforeAcquire = (key) -> {
+		};
+
 		Instance(Duration lag, Consumer<Instance> work) {
 			JobCluster cluster = JobCluster.this;
 			this.work = work;
@@ -117,7 +123,7 @@ final class JobCluster {
 			this.registry = DefaultLockRegistry.builder(cluster.store.connect(() -> !this.crashed))
 				.ticker(cluster.time)
 				.build();
-			List<Task> tasks = List.of(SimulatedClock.task(cluster.schedule));
+			List<Task> tasks = cluster.schedules.stream().map(SimulatedClock::task).toList();
 			this.jobs = new JobLocks((site) -> new JobSchedules.Declared(tasks, true), this.clock,
 					() -> new LockSettings(LockOptions.NONE, Map.of()), () -> cluster.traits);
 			this.job = this.jobs.register(SITE, cluster.declared, () -> false);
@@ -132,21 +138,24 @@ final class JobCluster {
 			throw new UncheckedIOException(new IOException("planned by test"));
 		}
 
-		private void call(Instant due) {
+		private LeaseGroup acquire(LockRequest request) {
+			this.beforeAcquire.accept(request.key());
+			return new LockTemplate(this.registry).acquire("job", List.of(request));
+		}
+
+		private void call(String schedule, Instant due) {
 			if (this.crashed) {
 				return;
 			}
 			this.clock.pause(this.nextCallDelay);
 			this.nextCallDelay = Duration.ZERO;
 			Instant called = this.clock.now();
-			LockTemplate locks = new LockTemplate(this.registry);
 			try (JobRun run = this.jobs.begin(this.job)) {
-				run.proceed(new JobCall(this.job.key(), (request) -> locks.acquire("job", List.of(request)),
-						this.registry::findHolder, () -> {
-							this.runs.add(SimulatedClock.isCron(JobCluster.this.schedule) ? due : this.clock.now());
-							this.work.accept(this);
-							return null;
-						}, null));
+				run.proceed(new JobCall(this.job.key(), this::acquire, this.registry::findHolder, () -> {
+					this.runs.add(SimulatedClock.isCron(schedule) ? due : this.clock.now());
+					this.work.accept(this);
+					return null;
+				}, null));
 			}
 			catch (DistributedLockException | UncheckedIOException ex) {
 				// Spring logs it, and the job has counted it.

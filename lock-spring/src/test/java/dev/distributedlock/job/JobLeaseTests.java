@@ -89,7 +89,7 @@ class JobLeaseTests {
 
 	/**
 	 * The instance has a single scheduler thread, which is not available to other jobs
-	 * during a call. A call may wait a tenth of the period for any earlier run.
+	 * during a call. A call may wait five seconds for any earlier run.
 	 */
 	@ParameterizedTest
 	@ValueSource(strings = { "0 */10 * * * *", "rate PT10M", "delay PT10M" })
@@ -100,7 +100,7 @@ class JobLeaseTests {
 			Instance other = cluster.start(Duration.ofSeconds(1), (it) -> {
 			});
 			cluster.time.run();
-			assertThat(other.longestCall).as("crash after %d s", seconds).isLessThan(Duration.ofSeconds(61));
+			assertThat(other.longestCall).as("crash after %d s", seconds).isLessThan(Duration.ofSeconds(6));
 			assertThat(other.runs).isNotEmpty();
 		}
 	}

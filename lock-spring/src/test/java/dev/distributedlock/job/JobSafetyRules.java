@@ -122,7 +122,8 @@ final class JobSafetyRules {
 			SimulatedCall previous = runs.get(i - 1);
 			SimulatedCall run = runs.get(i);
 			long claimed = run.plan.period().minusSeconds(1).toNanos() / 10 * 9;
-			boolean catchesUp = previous.instance == run.instance && run.plan.schedule().startsWith("rate");
+			boolean catchesUp = previous.instance == run.instance && run.plan.schedule().startsWith("rate")
+					&& run.due.isAfter(previous.due);
 			if (run.started - previous.began < claimed && !catchesUp) {
 				this.violations.add("twice: " + List.of(previous, run));
 			}

@@ -27,12 +27,17 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.job.JobScenario.Faults;
+import dev.distributedlock.job.JobScenario.InstancePlan;
+import dev.distributedlock.job.JobScenario.JobPlan;
+import dev.distributedlock.job.JobScenario.Release;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +53,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class JobSimulationTests {
 
 	private static final int SEEDS = Integer.getInteger("test.job.seeds", 40);
+
+	private static final JobPlan OUTBOX = JobPlan.of(JobBean.Outbox.class, "*/30 * * * * *", Duration.ofMillis(100));
 
 	private final Logger library = (Logger) LoggerFactory.getLogger("dev.distributedlock");
 
@@ -110,6 +117,80 @@ class JobSimulationTests {
 			.filter((found) -> !found.isEmpty())
 			.findFirst()).hasValueSatisfying(
 					(found) -> assertThat(found).allMatch((it) -> it.startsWith("missing without a warning")));
+	}
+
+	static IntStream seeds() {
+		return IntStream.range(0, Integer.getInteger("test.job.seeds", 16));
+	}
+
+	@ParameterizedTest(name = "seed {0}")
+	@MethodSource("seeds")
+	void dayOfARandomApplicationIsNoWorseThanWithShedLock(int seed) {
+		assertThat(new ShedLockComparison(new RandomScenarios(seed).day()).violations()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 3, 240, 1_200, 3_500, 9_000 })
+	void lateRunAtAFixedRateDoesNotDelayTheFollowingOnes(int seconds) {
+		Release release = Release.withOneThread(
+				JobPlan.of(JobBean.Import.class, "delay PT48H", Duration.ofSeconds(seconds)),
+				JobPlan.of(JobBean.Report.class, "rate PT1H", Duration.ofSeconds(1)), OUTBOX);
+		JobScenario scenario = JobScenario.healthy(release.runs(Duration.ZERO, Duration.ofHours(5)));
+		assertThat(new ShedLockComparison(scenario).violations()).isEmpty();
+		assertThat(JobSimulation.run(scenario).runs()).filteredOn((run) -> run.job == 1).hasSize(5 - seconds / 3_600);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 200, 1_000, 4_000 })
+	void backlogAtAFixedRateIsDroppedWithOneLogLine(int runMillis) {
+		Release release = Release.withOneThread(JobPlan.of(JobBean.Report.class, "0 0 3 * * *", Duration.ofMinutes(30)),
+				JobPlan.of(JobBean.Outbox.class, "rate PT5S", Duration.ofMillis(runMillis)));
+		JobScenario scenario = JobScenario.healthy(release.runs(Duration.ZERO, Duration.ofHours(1)));
+		assertThat(new ShedLockComparison(scenario).violations()).isEmpty();
+		assertThat(JobSimulation.run(scenario).calls()).filteredOn((call) -> call.lines(Level.INFO, "Skipped") > 0)
+			.hasSize(1);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0 0 * * * *, 62", "0 0 * * * *, 75", "rate PT1H, 62", "rate PT1H, 75" })
+	void runThatOutlastsItsIntervalHoldsUpNeitherOtherJobsNorItsSuccessor(String schedule, int minutes) {
+		assertThat(new ShedLockComparison(slowImport(schedule, minutes)).violations()).isEmpty();
+	}
+
+	/** Also shows that the job's own wait time applies. */
+	@Test
+	void blockedSchedulerAndLostRunsAreDetected() {
+		JobScenario scenario = slowImport("0 0 * * * *", 110).with("import",
+				LockOptions.builder().waitTime(Duration.ofHours(1)));
+		assertThat(new ShedLockComparison(scenario).violations()).extracting((it) -> it.substring(0, it.indexOf(':')))
+			.contains("blocked", "lost runs");
+	}
+
+	/** An instance warns whenever it leaves a failing job to the other. */
+	@Test
+	void warningsThatNoEarlierRunExplainsAreDetected() {
+		Release release = Release.withOneThread(JobPlan.of(JobBean.Report.class, "rate PT1M", Duration.ZERO));
+		JobScenario scenario = JobScenario.healthy(new InstancePlan(release, Duration.ZERO, Duration.ofMinutes(10), 1),
+				release.runs(Duration.ofSeconds(30), Duration.ofMinutes(10)));
+		assertThat(new ShedLockComparison(scenario).violations()).anyMatch((it) -> it.startsWith("logged"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2, 3 })
+	void singleInstanceLeavesNoRunOfAFailingJobToItselfOrItsPredecessor(int restarts) {
+		Release release = Release.withOneThread(JobPlan.of(JobBean.Report.class, "rate PT1H", Duration.ZERO));
+		JobScenario scenario = JobScenario.healthy(IntStream.rangeClosed(0, restarts)
+			.mapToObj((i) -> new InstancePlan(release, Duration.ofMinutes(10L * i),
+					Duration.ofMinutes(10L * i + ((i < restarts) ? 9 : 390)), 1))
+			.toArray(InstancePlan[]::new));
+		assertThat(JobSimulation.run(scenario).runs()).hasSize(7);
+	}
+
+	private static JobScenario slowImport(String schedule, int minutes) {
+		Release release = Release.withOneThread(JobPlan.of(JobBean.Import.class, schedule, Duration.ofMinutes(minutes)),
+				OUTBOX);
+		return JobScenario.healthy(release.runs(Duration.ZERO, Duration.ofHours(8)),
+				release.runs(Duration.ofSeconds(1), Duration.ofHours(8)));
 	}
 
 }

@@ -102,18 +102,21 @@ class ManualJobCallTests {
 		});
 	}
 
-	@Test
-	void scheduledRunWaitsForAManualCall() {
-		this.runner.withBean(Report.class).run((context) -> {
-			CompletableFuture<Void> run;
-			try (LockLease running = elsewhere(context)) {
-				run = CompletableFuture.runAsync(() -> schedule(context.getBean(Report.class)));
-				Awaitility.await().until(() -> !context.getBean(LockMonitor.class).waiting().isEmpty());
-				assertThat(runs).hasValue(0);
-			}
-			run.join();
-			assertThat(runs).hasValue(1);
-		});
+	@ParameterizedTest
+	@ValueSource(strings = { "defaults", "locks.report" })
+	void scheduledRunWaitsForAManualCall(String scope) {
+		this.runner.withPropertyValues("distributed-lock." + scope + ".wait-time=1m")
+			.withBean(Report.class)
+			.run((context) -> {
+				CompletableFuture<Void> run;
+				try (LockLease running = elsewhere(context)) {
+					run = CompletableFuture.runAsync(() -> schedule(context.getBean(Report.class)));
+					Awaitility.await().until(() -> !context.getBean(LockMonitor.class).waiting().isEmpty());
+					assertThat(runs).hasValue(0);
+				}
+				run.join();
+				assertThat(runs).hasValue(1);
+			});
 	}
 
 	@Test
