@@ -396,6 +396,11 @@ record Schedule(List<Task> tasks, Instant triggered) {
 		return next.minus(shorter(interval.dividedBy(10), max));
 	}
 
+	/** Returns zero for an end that has passed. */
+	static Duration until(Instant now, Instant end) {
+		return longer(Duration.between(now, end), Duration.ZERO);
+	}
+
 	static Duration shorter(Duration one, Duration other) {
 		return (one.compareTo(other) < 0) ? one : other;
 	}
@@ -413,6 +418,12 @@ record Schedule(List<Task> tasks, Instant triggered) {
 	 * time
 	 */
 	record Claim(String id, Kind kind, BinaryOperator<Instant> end) {
+
+		/** Returns how long it lasts for a run that begins now. */
+		Duration timeLeft(Instant now) {
+			return until(now, this.end.apply(now, now));
+		}
+
 	}
 
 	enum Kind {
@@ -422,9 +433,6 @@ record Schedule(List<Task> tasks, Instant triggered) {
 
 		/** The time until the next run with a fixed rate or delay. */
 		INTERVAL,
-
-		/** The same, while the claim of a late run at a fixed rate is still taken. */
-		CATCH_UP,
 
 		/** The declared minimum time between two runs. */
 		MINIMUM

@@ -23,7 +23,9 @@
  * Caller          distinguishes a scheduled call from a manual one
  * JobRun          one call: claims the run, and runs the method under the job's lock
  * Schedule        derives the claims, wait times and lease of a run
- * RunClaims       acquires and keeps these claims
+ * RunClaims       holds these claims, and leaves them to the store
+ * ClaimRules      decides whether to ask for a claim again, or to skip for a SkipReason
+ * ClaimCalls      makes the calls to the store
  * RunLock         acquires the job's lock
  * StoreRetry      repeats both while the store is unavailable
  * FailureBackoff  lets other instances take over a job that fails here, with a HeadStart
