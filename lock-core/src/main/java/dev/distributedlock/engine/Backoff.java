@@ -15,7 +15,6 @@
  */
 package dev.distributedlock.engine;
 
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongUnaryOperator;
 
@@ -30,9 +29,6 @@ final class Backoff {
 
 	/** The shortest delay, in nanoseconds. */
 	static final long MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
-
-	/** Returns random numbers from zero (inclusive) to a bound (exclusive). */
-	static final LongUnaryOperator RANDOM = (bound) -> ThreadLocalRandom.current().nextLong(bound);
 
 	private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(1);
 

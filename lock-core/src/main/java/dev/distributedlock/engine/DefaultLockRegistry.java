@@ -119,7 +119,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 		this.gateway = new StoreGateway(builder.store, builder.storeName, this.time, timeout, rejections, listeners);
 		HandOver handOver = new HandOver(builder.maxPasses, builder.maxPassTime, builder.asynchronousRelease);
 		Policy policy = new Policy(builder.instance, handOver, TimedWaits.nanos(timeout), this.gateway.traits(),
-				Backoff.RANDOM, builder.mdc ? builder.keys : null);
+				this.time::jitter, builder.mdc ? builder.keys : null);
 		// Two queues, so that a release never waits behind the work of new holders.
 		this.engine = new Engine(policy, this.time, this.gateway, rejections, new WaitLimits(builder.requestThreads),
 				listeners, ContinuationThreads.limited(threads), ContinuationThreads.limited(threads),

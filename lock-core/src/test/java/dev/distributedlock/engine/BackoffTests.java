@@ -16,6 +16,7 @@
 package dev.distributedlock.engine;
 
 import java.time.Duration;
+import java.util.Random;
 
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.store.StoreTraits;
@@ -30,7 +31,7 @@ class BackoffTests {
 
 	@Test
 	void lockWithoutAnExpiryIsNotPolledConstantly() {
-		Backoff backoff = new Backoff(/* signals= */ true, Backoff.RANDOM);
+		Backoff backoff = new Backoff(/* signals= */ true, new Random()::nextLong);
 		LockHolder holder = new LockHolder("there", 1, Duration.ofSeconds(5), Duration.ZERO);
 		Duration pauses = Duration.ZERO;
 		for (int i = 0; i < 12; i++) {
@@ -41,7 +42,7 @@ class BackoffTests {
 
 	@Test
 	void leaseExpiryIsNotMissed() {
-		Backoff backoff = new Backoff(/* signals= */ true, Backoff.RANDOM);
+		Backoff backoff = new Backoff(/* signals= */ true, new Random()::nextLong);
 		LockHolder holder = new LockHolder("there", 1, Duration.ofSeconds(5), Duration.ofMillis(100));
 		assertThat(Duration.ofNanos(backoff.afterDenial(holder))).isBetween(Duration.ofMillis(100),
 				Duration.ofMillis(110));
@@ -49,7 +50,7 @@ class BackoffTests {
 
 	@Test
 	void endlessLeaseIsPolledLikeALongLease() {
-		Backoff backoff = new Backoff(/* signals= */ true, Backoff.RANDOM);
+		Backoff backoff = new Backoff(/* signals= */ true, new Random()::nextLong);
 		LockHolder holder = new LockHolder("there", 1, Duration.ofSeconds(5), StoreTraits.UNLIMITED);
 		assertThat(Duration.ofNanos(backoff.afterDenial(holder))).isBetween(Duration.ofMillis(500),
 				Duration.ofSeconds(1));
@@ -57,7 +58,7 @@ class BackoffTests {
 
 	@Test
 	void leaseOfUnknownLengthIsNotTreatedAsExpired() {
-		Backoff backoff = new Backoff(/* signals= */ true, Backoff.RANDOM);
+		Backoff backoff = new Backoff(/* signals= */ true, new Random()::nextLong);
 		LockHolder holder = new LockHolder("there", 1, null, null);
 		assertThat(Duration.ofNanos(backoff.afterDenial(holder))).isBetween(Duration.ofMillis(500),
 				Duration.ofSeconds(1));

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -43,6 +44,8 @@ final class VirtualScheduler implements Timeline {
 	private final Semaphore yielded = new Semaphore(0);
 
 	private final List<Throwable> failures = new ArrayList<>();
+
+	private final Random random = new Random(0);
 
 	private volatile long now;
 
@@ -86,6 +89,11 @@ final class VirtualScheduler implements Timeline {
 	@Override
 	public boolean awaitResponse(CompletableFuture<?> response, long nanos) {
 		return await(response, nanos);
+	}
+
+	@Override
+	public long jitter(long nanos) {
+		return this.random.nextLong(nanos);
 	}
 
 	/** Blocks the current activity. */

@@ -17,6 +17,7 @@ package dev.distributedlock.internal.concurrent;
 
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
 
 import dev.distributedlock.Ticker;
@@ -100,6 +101,15 @@ public interface Timeline extends Ticker {
 	 */
 	default boolean awaitResponse(CompletableFuture<?> response, long nanos) throws InterruptedException {
 		return Futures.await(response, nanos);
+	}
+
+	/**
+	 * Returns a random part of a delay. A simulation derives it from its seed.
+	 * @param nanos the positive limit, in nanoseconds
+	 * @return a time from zero (inclusive) to that limit (exclusive)
+	 */
+	default long jitter(long nanos) {
+		return ThreadLocalRandom.current().nextLong(nanos);
 	}
 
 }
