@@ -54,14 +54,14 @@ final class FailureBackoff {
 
 	private Instant endOfPause = Instant.MIN;
 
-	private boolean paused;
+	private boolean outlasted;
 
 	synchronized void record(JobOutcome outcome, @Nullable Run run, Schedule schedule) {
 		if (run != null) {
 			Duration interval = schedule.claimedInterval();
-			boolean outlasted = schedule.hasFixedRate() && run.duration().compareTo(interval) > 0;
-			this.endOfPause = outlasted ? run.startedAt().plus(run.duration()).plus(interval) : Instant.MIN;
-			this.paused = false;
+			this.outlasted = schedule.hasOnlyIntervals() && run.duration().compareTo(interval) > 0;
+			this.endOfPause = (this.outlasted && schedule.hasFixedRate())
+					? run.startedAt().plus(run.duration()).plus(interval) : Instant.MIN;
 		}
 		if (outcome == JobOutcome.SUCCEEDED) {
 			this.failures = 0;
@@ -80,18 +80,17 @@ final class FailureBackoff {
 		return this.failures > 0 && this.elsewhere < RUNS_ELSEWHERE;
 	}
 
-	synchronized boolean isTakenOver() {
-		return this.elsewhere > 0;
+	/**
+	 * Returns whether others get a head start even without a standby claim. After runs
+	 * that outlast the interval, each call could fall into the gap between two such
+	 * claims.
+	 */
+	synchronized boolean expectsOthers() {
+		return this.elsewhere > 0 || this.outlasted;
 	}
 
-	/** Returns whether this turn is left to another instance, which is known to exist. */
-	synchronized boolean skipTurnIfDue(Instant now) {
-		this.paused = now.isBefore(this.endOfPause);
-		return this.paused || this.skipsNextTurn;
-	}
-
-	synchronized boolean isPaused(Instant now) {
-		return this.paused && now.isBefore(this.endOfPause);
+	synchronized boolean skipsTurn(Instant now) {
+		return this.skipsNextTurn || now.isBefore(this.endOfPause);
 	}
 
 }

@@ -99,11 +99,8 @@ final class HeadStart {
 			return new NotNeeded();
 		}
 		try {
-			// There is a short gap between two standby claims, which must not end a
-			// pause.
-			boolean standby = this.job.backoff().isPaused(this.clock.now())
-					|| (usesStandbyClaim() && lookUpStandby(call));
-			boolean alone = usesStandbyClaim() && !standby && !this.job.backoff().isTakenOver();
+			boolean standby = usesStandbyClaim() && lookUpStandby(call);
+			boolean alone = usesStandbyClaim() && !standby && !this.job.backoff().expectsOthers();
 			Duration left = alone ? Duration.ZERO : this.schedule.headStart(this.clock.now());
 			while (left.compareTo(Duration.ZERO) > 0 && !this.schedulerIsLate.getAsBoolean()) {
 				Instant asked = this.clock.now();
@@ -113,7 +110,7 @@ final class HeadStart {
 				left = left.minus(Duration.between(asked, this.clock.now()));
 				left = this.clock.pause(Schedule.shorter(left, STEP)) ? left.minus(STEP) : Duration.ZERO;
 			}
-			if (standby && this.schedule.hasOnlyIntervals() && this.job.backoff().skipTurnIfDue(this.clock.now())) {
+			if (standby && this.schedule.hasOnlyIntervals() && this.job.backoff().skipsTurn(this.clock.now())) {
 				this.job.activity().turnUsed(this.clock.now());
 				Job.logger.warn("Skipped a run of job {}, because it has failed on this instance. Another instance "
 						+ "can take over; otherwise a later run happens here", this.job.site().label());

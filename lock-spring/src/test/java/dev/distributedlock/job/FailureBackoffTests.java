@@ -42,7 +42,7 @@ class FailureBackoffTests {
 	void otherInstancesTakeOverWhateverTheirLagAndTheDurationOfAFailure(String schedule) {
 		boolean cron = !schedule.contains("PT");
 		for (int lag : new int[] { 0, 5, 50, 500, 2_000, cron ? 4_000 : 20_000 }) {
-			for (int failure : new int[] { 0, 100, 3_000, 30_000, 50_000, 70_000 }) {
+			for (int failure : new int[] { 0, 100, 3_000, 30_000, 50_000, 60_001, 70_000 }) {
 				// A delay counts from the end of a run, so failures postpone the
 				// schedule.
 				JobCluster cluster = new JobCluster(schedule,
