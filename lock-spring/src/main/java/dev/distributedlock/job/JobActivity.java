@@ -175,6 +175,11 @@ public final class JobActivity {
 		this.ownClaims.put(key, claim);
 	}
 
+	synchronized void forgetClaims() {
+		this.ownClaims.clear();
+		this.lastTurn = null;
+	}
+
 	synchronized @Nullable OwnClaim ownClaim(LockKey key) {
 		return this.ownClaims.get(key);
 	}

@@ -30,6 +30,7 @@ import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.store.StoreTraits;
 
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.Ordered;
 import org.springframework.util.function.SingletonSupplier;
@@ -78,8 +79,6 @@ public final class JobLocks implements ApplicationListener<ContextRefreshedEvent
 		if (known != null) {
 			return known;
 		}
-		// Parsed now, while placeholders have the values that Spring sees.
-		this.schedules.of(site);
 		Job job = this.jobs.computeIfAbsent(site, (missing) -> new Job(site,
 				new JobOptions(declared, this.settings, this.store), sharesName, this.schedules, this.clock));
 		this.observers.forEach((observer) -> observer.accept(job));
@@ -99,12 +98,12 @@ public final class JobLocks implements ApplicationListener<ContextRefreshedEvent
 	@Override
 	public void onApplicationEvent(ContextRefreshedEvent event) {
 		// Child contexts also publish their events here.
-		if (event.getApplicationContext().getBeansOfType(JobLocks.class, false, false).containsValue(this)) {
-			for (Job job : this.jobs.values()) {
-				// Confirmed now, because the first run may begin during the shutdown.
-				this.schedules.of(job.site());
-				job.activity().schedulerStarts(this.clock.now());
-			}
+		Map<String, JobLocks> own = event.getApplicationContext().getBeansOfType(JobLocks.class, false, false);
+		if (own.containsValue(this)) {
+			this.jobs.values().forEach(Job::applicationStarts);
+		}
+		else if (own.isEmpty() && event.getApplicationContext() instanceof ConfigurableApplicationContext child) {
+			this.schedules.include(child);
 		}
 	}
 

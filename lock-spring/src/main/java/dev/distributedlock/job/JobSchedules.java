@@ -19,6 +19,7 @@ import java.util.List;
 
 import dev.distributedlock.interceptor.DeclarationSite;
 
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.scheduling.config.Task;
 
 /**
@@ -33,6 +34,29 @@ public interface JobSchedules {
 	 * @return its schedules
 	 */
 	Declared of(DeclarationSite job);
+
+	/**
+	 * Returns the schedules that Spring would give a job now.
+	 * @param job the method of the job
+	 * @return its schedules; none if their values are random or cannot be resolved
+	 */
+	default List<Task> expected(DeclarationSite job) {
+		return List.of();
+	}
+
+	/**
+	 * Discards the schedules of a job's previous bean.
+	 * @param job the method of the job
+	 */
+	default void forget(DeclarationSite job) {
+	}
+
+	/**
+	 * Includes the jobs of a child context, which uses the advice of its parent.
+	 * @param child the context, which has started
+	 */
+	default void include(ConfigurableApplicationContext child) {
+	}
 
 	/**
 	 * Returns whether the application has changed how Spring calls scheduled methods.

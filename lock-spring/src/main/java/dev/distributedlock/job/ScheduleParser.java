@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,6 +33,7 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotationPredicates;
 import org.springframework.core.annotation.MergedAnnotations;
@@ -58,6 +60,8 @@ public final class ScheduleParser implements JobSchedules {
 
 	private final ConfigurableListableBeanFactory beans;
 
+	private final List<ConfigurableApplicationContext> children = new CopyOnWriteArrayList<>();
+
 	private final Map<DeclarationSite, Parsed> parsed = new ConcurrentHashMap<>();
 
 	/**
@@ -70,7 +74,8 @@ public final class ScheduleParser implements JobSchedules {
 
 	@Override
 	public Declared of(DeclarationSite job) {
-		Set<String> scheduled = processors().flatMap((processor) -> processor.getScheduledTasks().stream())
+		Set<String> scheduled = processors(factoryOf(job))
+			.flatMap((processor) -> processor.getScheduledTasks().stream())
 			.map((task) -> Schedule.describe(task.getTask()))
 			.collect(Collectors.toSet());
 		Parsed last = this.parsed.get(job);
@@ -84,7 +89,7 @@ public final class ScheduleParser implements JobSchedules {
 
 	private Declared first(DeclarationSite job, Set<String> scheduled) {
 		// Without scheduling, the placeholders need not have values.
-		List<Task> tasks = processors().findAny().flatMap((enabled) -> parse(job)).orElse(List.of());
+		List<Task> tasks = processors(factoryOf(job)).findAny().flatMap((enabled) -> parse(job)).orElse(List.of());
 		return new Declared(tasks, areAmong(scheduled, tasks));
 	}
 
@@ -100,21 +105,50 @@ public final class ScheduleParser implements JobSchedules {
 	}
 
 	@Override
-	public boolean isCustomized() {
-		return processors().anyMatch((processor) -> processor.getClass() != ScheduledAnnotationBeanPostProcessor.class);
+	public List<Task> expected(DeclarationSite job) {
+		Set<String> once = parse(job).orElse(List.of()).stream().map(Schedule::describe).collect(Collectors.toSet());
+		return parse(job).filter((again) -> areAmong(once, again)).orElse(List.of());
 	}
 
-	private Stream<ScheduledAnnotationBeanPostProcessor> processors() {
+	@Override
+	public void forget(DeclarationSite job) {
+		this.parsed.remove(job);
+	}
+
+	@Override
+	public void include(ConfigurableApplicationContext child) {
+		this.children.removeIf((known) -> !known.isActive());
+		if (processors(child.getBeanFactory()).findAny().isPresent()) {
+			this.children.add(child);
+		}
+	}
+
+	private ConfigurableListableBeanFactory factoryOf(DeclarationSite job) {
+		return this.children.stream()
+			.filter(ConfigurableApplicationContext::isActive)
+			.map(ConfigurableApplicationContext::getBeanFactory)
+			.filter((child) -> child.getBeanNamesForType(job.type(), true, false).length > 0)
+			.findFirst()
+			.orElse(this.beans);
+	}
+
+	@Override
+	public boolean isCustomized() {
+		return processors(this.beans)
+			.anyMatch((processor) -> processor.getClass() != ScheduledAnnotationBeanPostProcessor.class);
+	}
+
+	private static Stream<ScheduledAnnotationBeanPostProcessor> processors(ConfigurableListableBeanFactory beans) {
 		// No bean can be created during a shutdown.
-		return Arrays.stream(this.beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false))
-			.flatMap((name) -> Stream.ofNullable(this.beans.getSingleton(name)))
+		return Arrays.stream(beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false))
+			.flatMap((name) -> Stream.ofNullable(beans.getSingleton(name)))
 			.filter(ScheduledAnnotationBeanPostProcessor.class::isInstance)
 			.map(ScheduledAnnotationBeanPostProcessor.class::cast);
 	}
 
 	private Optional<List<Task>> parse(DeclarationSite job) {
 		try {
-			return Optional.of(new Processor().parse(job.method(), new EmbeddedValueResolver(this.beans)));
+			return Optional.of(new Processor().parse(job.method(), new EmbeddedValueResolver(factoryOf(job))));
 		}
 		catch (RuntimeException ex) {
 			// Spring reports invalid schedules, and a run without one causes a warning.

@@ -74,7 +74,7 @@ public final class JobCalls implements BeanPostProcessor {
 			.values()
 			.stream()
 			.filter(LockedMethod::job)
-			.forEach((operation) -> register(locks.jobs(), this.operations, operation));
+			.forEach((operation) -> register(locks.jobs(), this.operations, operation).beanCreated());
 		if (!advised.isFrozen()) {
 			MethodInterceptor advice = (invocation) -> noteCaller(locks.jobs(), invocation);
 			advised.addAdvisor(0, new StaticMethodMatcherPointcutAdvisor(advice) {
