@@ -36,6 +36,8 @@ public final class LockSettings {
 
 	private static final Duration WARN_AFTER = Duration.ofMinutes(5);
 
+	private static final Duration WARN_AFTER_FOR_LONG_HOLDS = Duration.ofHours(2);
+
 	private static final LockOptions BUILT_IN = LockOptions.builder()
 		.waitTime(Duration.ofSeconds(5))
 		.leaseTime(Duration.ofSeconds(30))
@@ -45,16 +47,9 @@ public final class LockSettings {
 		.warnAfter(WARN_AFTER)
 		.build();
 
-	private static final LockOptions BUILT_IN_FOR_LONG_HOLDS = LockOptions.builder()
-		.warnAfter(Duration.ofHours(2))
-		.build()
-		.orElse(BUILT_IN);
-
 	private final LockOptions given;
 
 	private final LockOptions defaults;
-
-	private final LockOptions defaultsForLongHolds;
 
 	private final Map<String, LockOptions> overrides;
 
@@ -67,7 +62,7 @@ public final class LockSettings {
 	 * @param defaults the options of locks that specify none; values missing here default
 	 * to a wait time of 5 s, the lease time of the store (usually 30 s) with renewal, 100
 	 * keys per call, and a warning after 5 minutes (2 hours for jobs, and for locks whose
-	 * own lease time or maximum hold time exceeds 5 minutes)
+	 * own lease time or maximum hold time exceeds 5 minutes, but at least those times)
 	 * @param overrides options by lock name; names that differ only in case and
 	 * separators are treated as equal, and the first one takes precedence
 	 */
@@ -79,7 +74,6 @@ public final class LockSettings {
 		this.permits = permits;
 		this.given = Objects.requireNonNull(defaults, "'defaults' must not be null");
 		this.defaults = defaults.orElse(BUILT_IN);
-		this.defaultsForLongHolds = defaults.orElse(BUILT_IN_FOR_LONG_HOLDS);
 		this.overrides = Collections.unmodifiableMap(new LinkedHashMap<>(overrides));
 		overrides
 			.forEach((name, options) -> this.byCanonicalName.merge(canonicalName(name), options, LockOptions::orElse));
@@ -157,8 +151,18 @@ public final class LockSettings {
 	 */
 	public LockOptions resolve(String name, LockOptions requested) {
 		LockOptions asked = configured(name).orElse(requested);
-		return asked.orElse(asked.expectsHoldLongerThan(WARN_AFTER) ? this.defaultsForLongHolds : this.defaults)
-			.consistent();
+		return asked.orElse(defaultsFor(asked)).consistent();
+	}
+
+	private LockOptions defaultsFor(LockOptions asked) {
+		DeclaringMethod method = asked.declaredBy();
+		Duration hold = asked.declaredHold();
+		boolean isLong = (method != null && method.scheduled()) || hold.compareTo(WARN_AFTER) > 0;
+		if (!isLong || this.given.warnAfter() != null) {
+			return this.defaults;
+		}
+		Duration warnAfter = (hold.compareTo(WARN_AFTER_FOR_LONG_HOLDS) > 0) ? hold : WARN_AFTER_FOR_LONG_HOLDS;
+		return LockOptions.builder().warnAfter(warnAfter).build().orElse(this.defaults);
 	}
 
 	/**

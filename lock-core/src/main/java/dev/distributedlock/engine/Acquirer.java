@@ -330,7 +330,7 @@ final class Acquirer implements LockBatches.Factory {
 		Duration limit = (waitLimit != null) ? waitLimit : passedOn;
 		LockOptions options = this.settings.resolve(request.name(), request.options());
 		ResolvedRequest call = ResolvedRequest.of(request, (limit != null) ? options.withWaitLimit(limit) : options,
-				thread);
+				overdueLimit(request, options), thread);
 		StoreFeature sharing = (request.maxHolders() == LockRequest.SHARED) ? StoreFeature.SHARED
 				: StoreFeature.PERMITS;
 		if (request.maxHolders() > 1 && !this.traits.has(sharing)) {
@@ -344,6 +344,15 @@ final class Acquirer implements LockBatches.Factory {
 			throw this.rejections.leaseOutOfRange(request, call.firstLease(), this.traits);
 		}
 		return call;
+	}
+
+	private OverdueLimit overdueLimit(LockRequest request, LockOptions resolved) {
+		boolean explicit = request.options().warnAfter() != null
+				|| this.settings.configured(request.name()).warnAfter() != null;
+		OverdueLimit enclosing = (CallContext
+			.find(DefaultLockLease.class::isInstance) instanceof DefaultLockLease outer)
+					? outer.section().waiter.call.warnAfter() : null;
+		return OverdueLimit.of(resolved, explicit, enclosing);
 	}
 
 }

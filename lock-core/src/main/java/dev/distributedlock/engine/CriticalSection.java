@@ -182,7 +182,7 @@ final class CriticalSection {
 	}
 
 	private boolean isNewlyOverdue(long now) {
-		long limit = this.waiter.call.warnAfter().toNanos();
+		long limit = this.waiter.call.warnAfter().time().toNanos();
 		return limit != 0 && now - this.since >= limit && this.delivered && !this.overdue;
 	}
 

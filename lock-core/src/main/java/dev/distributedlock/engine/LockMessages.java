@@ -187,7 +187,7 @@ final class LockMessages {
 				+ section.token + ", and it was acquired " + acquiredBy(section) + ". "
 				+ ((others > 0) ? "Further overdue locks with this name: " + others + ". " : "")
 				+ "If this duration is normal, raise " + warnAfterSetting(section.request().name()) + " (now "
-				+ duration(section.waiter.call.warnAfter()) + "). Otherwise see " + Guides.URL
+				+ duration(section.waiter.call.warnAfter().time()) + "). Otherwise see " + Guides.URL
 				+ "production/troubleshooting.md#a-lock-is-stuck";
 		logger.warn(LoggingListener.OVERDUE, message, HolderStackTrace.of(section));
 	}

@@ -32,21 +32,27 @@ import org.jspecify.annotations.Nullable;
  * @param renewed whether its lease is renewed
  * @param maxHold the maximum time for which renewal keeps it, zero for no limit
  * @param holdAtLeast the minimum time for which it stays held, zero for none
- * @param warnAfter the time after which a hold is overdue, zero for never
+ * @param warnAfter the time after which a hold is overdue
  * @param maxWaiting the maximum number of waiters for locks with this name, zero for no
  * limit, {@code null} for the default limits
  * @param thread the thread that will hold it, {@code null} for none
  */
 record ResolvedRequest(LockRequest request, Duration waitTime, Duration leaseTime, boolean renewed, Duration maxHold,
-		Duration holdAtLeast, Duration warnAfter, @Nullable Integer maxWaiting, @Nullable Thread thread) {
+		Duration holdAtLeast, OverdueLimit warnAfter, @Nullable Integer maxWaiting, @Nullable Thread thread) {
 
 	/** Returns the call for a request whose options are resolved. */
 	static ResolvedRequest of(LockRequest request, LockOptions options, @Nullable Thread thread) {
+		return of(request, options,
+				OverdueLimit.of(options, /* explicit= */ false, /* enclosing= */ null), thread);
+	}
+
+	static ResolvedRequest of(LockRequest request, LockOptions options, OverdueLimit warnAfter,
+			@Nullable Thread thread) {
 		return new ResolvedRequest(request, Objects.requireNonNull(options.waitTime()),
 				Objects.requireNonNull(options.leaseTime()), Objects.requireNonNull(options.renew()),
 				Objects.requireNonNull(options.maxHold()),
-				Objects.requireNonNullElse(options.holdAtLeast(), Duration.ZERO),
-				Objects.requireNonNull(options.warnAfter()), options.maxWaiting(), thread);
+				Objects.requireNonNullElse(options.holdAtLeast(), Duration.ZERO), warnAfter, options.maxWaiting(),
+				thread);
 	}
 
 	/**

@@ -49,6 +49,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @ExtendWith(OutputCaptureExtension.class)
 class OverdueHoldsTests {
 
+	private static final LockRequest JOB = LockRequest.of("report")
+		.withOptions(LockOptions.builder().declaredBy(new DeclaringMethod("Jobs.report()", true)).build());
+
 	private static final LockRequest ORDER = LockRequest.of("orders", "alice");
 
 	@RegisterExtension
@@ -90,8 +93,8 @@ class OverdueHoldsTests {
 		Duration day = Duration.ofDays(1);
 		LockOptions job = LockOptions.builder().declaredBy(new DeclaringMethod("Jobs.report()", true)).build();
 		return Stream.of(Arguments.of(ORDER.shared(), 5), Arguments.of(ORDER.holdAtLeast(Duration.ofMinutes(9)), 5),
-				Arguments.of(ORDER.withOptions(job), 120), Arguments.of(ORDER.maxHold(day), 120),
-				Arguments.of(ORDER.leaseTime(day), 120),
+				Arguments.of(ORDER.withOptions(job), 120), Arguments.of(ORDER.leaseTime(Duration.ofMinutes(10)), 120),
+				Arguments.of(ORDER.withOptions(job).leaseTime(Duration.ofHours(6)), 360),
 				Arguments.of(ORDER.leaseTime(day).renew(false).warnAfter(Duration.ofMinutes(1)), 1));
 	}
 
@@ -102,6 +105,48 @@ class OverdueHoldsTests {
 			this.time.advance(Duration.ofMinutes(minutes).minusSeconds(1));
 			assertThat(this.locks.overdue()).isEmpty();
 			this.time.advance(Duration.ofSeconds(2));
+			assertThat(this.locks.overdue()).containsOnlyKeys("orders");
+		}
+	}
+
+	@Test
+	void holdIsNotOverdueWithinItsMaximumHoldTime() {
+		try (LockLease ignored = this.locks.acquire(ORDER.maxHold(Duration.ofHours(6)))) {
+			this.time.advance(Duration.ofMinutes(359));
+			assertThat(this.locks.overdue()).isEmpty();
+		}
+	}
+
+	static Stream<Arguments> nestedThresholds() {
+		LockRequest outer = LockRequest.of("outer");
+		return Stream.of(Arguments.of(JOB, ORDER, 120), Arguments.of(JOB.leaseTime(Duration.ofHours(3)), ORDER, 180),
+				Arguments.of(JOB, ORDER.warnAfter(Duration.ofMinutes(1)), 1),
+				Arguments.of(JOB.warnAfter(Duration.ofMinutes(1)), ORDER, 5),
+				Arguments.of(outer.warnAfter(Duration.ofHours(1)), ORDER, 60), Arguments.of(outer, ORDER, 5),
+				Arguments.of(outer.leaseTime(Duration.ofMinutes(10)), ORDER, 5),
+				// The work of a leader may hang like any other.
+				Arguments.of(outer.warnAfter(Duration.ZERO), ORDER, 5));
+	}
+
+	@ParameterizedTest
+	@MethodSource("nestedThresholds")
+	void lockWithinLongWorkHasAsMuchTimeAsThatWork(LockRequest outer, LockRequest inner, int minutes) {
+		try (LockLease first = this.locks.acquire(outer);
+				LockLease between = this.locks.acquire(LockRequest.of("ledger"));
+				LockLease last = this.locks.acquire(inner)) {
+			this.time.advance(Duration.ofMinutes(minutes).minusSeconds(1));
+			assertThat(this.locks.overdue()).doesNotContainKey("orders");
+			this.time.advance(Duration.ofSeconds(2));
+			assertThat(this.locks.overdue()).containsKey("orders");
+		}
+	}
+
+	@Test
+	void jobThatIsNeverOverdueCoversItsOwnLocksButNotThoseOfARequest() {
+		try (LockLease job = this.locks.acquire(JOB.warnAfter(Duration.ZERO));
+				LockLease inner = this.locks.acquireAsync(LockRequest.of("ledger")).toCompletableFuture().join();
+				LockLease request = CompletableFuture.supplyAsync(() -> this.locks.acquire(ORDER).detach()).join()) {
+			this.time.advance(Duration.ofHours(3));
 			assertThat(this.locks.overdue()).containsOnlyKeys("orders");
 		}
 	}

@@ -127,7 +127,8 @@ class PropertyEffectsTests {
 		this.table.row(prefix + "lease-time=7s", resolved("leaseTime"), "PT7S");
 		this.table.row(prefix + "renew=false", resolved("renewed"), false);
 		this.table.row(prefix + "max-hold=7m", resolved("maxHold"), "PT7M");
-		this.table.row(prefix + "warn-after=7m", resolved("warnAfter"), "PT7M");
+		this.table.row(prefix + "warn-after=7m",
+				resolved("warnAfter").andThen((limit) -> ReflectionTestUtils.getField(limit, "time")), "PT7M");
 		this.table.row(prefix + "hold-at-least=7s", resolved("holdAtLeast"), "PT7S");
 		this.table.row(prefix + "max-waiting=0", resolved("maxWaiting"), 0);
 		this.table.row(prefix + "max-keys=1",

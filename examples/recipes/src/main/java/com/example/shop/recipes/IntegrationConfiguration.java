@@ -1,5 +1,6 @@
 package com.example.shop.recipes;
 
+import java.time.Duration;
 import java.util.concurrent.locks.Lock;
 
 import dev.distributedlock.support.LockAdapter;
@@ -14,7 +15,11 @@ class IntegrationConfiguration {
 
 	@Bean
 	org.springframework.integration.support.locks.LockRegistry<Lock> integrationLocks(LockRegistry locks) {
-		return (key) -> new LockAdapter(locks, LockRequest.of("integration", key));
+		return (key) -> {
+			LockRequest request = LockRequest.of("integration", key);
+			// A leader keeps the lock of its role for its whole term, and is not stuck.
+			return new LockAdapter(locks, "leader".equals(key) ? request.warnAfter(Duration.ZERO) : request);
+		};
 	}
 
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
+import java.util.concurrent.locks.Lock;
 import java.util.stream.IntStream;
 
 import com.example.shop.Baskets;
@@ -11,6 +12,7 @@ import com.example.shop.recipes.Donations.Donation;
 import com.example.shop.recipes.Donations.Thanks;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockMonitor;
 import dev.distributedlock.StaleTokenException;
 import dev.distributedlock.idempotency.IdempotencyMismatchException;
 import dev.distributedlock.leader.LeaderElection;
@@ -32,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.dao.DuplicateKeyException;
+import org.springframework.integration.leader.DefaultCandidate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
@@ -243,6 +246,18 @@ class RecipesTests {
 		assertThat(provider.lock(job)).isEmpty();
 		lock.unlock();
 		assertThat(this.locks).acquired("job", "report").once().released();
+	}
+
+	@Test
+	void leaderOfSpringIntegrationIsNotStuckButItsOtherLocksCanBe(@Autowired LockMonitor monitor,
+			@Autowired org.springframework.integration.support.locks.LockRegistry<?> integration) throws Exception {
+		integration.executeLocked(new DefaultCandidate().getRole(), () -> {
+			Lock files = integration.obtain("files");
+			files.lock();
+			this.locks.advance(Duration.ofMinutes(6));
+			assertThat(monitor.overdue()).containsEntry("integration", 1L);
+			files.unlock();
+		});
 	}
 
 	@Test
