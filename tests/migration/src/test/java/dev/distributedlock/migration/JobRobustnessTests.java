@@ -130,11 +130,8 @@ class JobRobustnessTests {
 		// What a crashed instance leaves behind, with either library.
 		this.deployment.jdbc().sql("insert into shedlock values ('import', '2999-01-01', now(), 'crashed')").update();
 		ConfigurableApplicationContext crashed = start(List.of(), Export.class);
-		crashed.getBean(LockRegistry.class)
-			.acquire(LockRequest.of("import").leaseTime(Duration.ofSeconds(30)).holdAtLeast(Duration.ofSeconds(30)))
-			.close();
-		ConfigurableApplicationContext survivor = start(List.of("distributed-lock.defaults.lease-time=3s"),
-				OneThread.class);
+		crashed.getBean(LockRegistry.class).acquire(LockRequest.of("import").holdAtLeast(Duration.ofHours(3))).close();
+		ConfigurableApplicationContext survivor = start(List.of(), OneThread.class);
 		Queue<String> runs = survivor.getBean(OneThread.class).runs();
 		Deployment.until("the import has been called",
 				() -> survivor.getBean(JobLocks.class).all().get(0).activity().count(JobOutcome.SKIPPED) > 0
@@ -259,13 +256,13 @@ class JobRobustnessTests {
 			return this.runs;
 		}
 
-		@Scheduled(fixedRate = 60_000)
+		@Scheduled(fixedRate = 3_600_000)
 		@ScheduledLock(name = "import")
 		public void importAll() {
 			this.runs.add("import");
 		}
 
-		@Scheduled(fixedRate = 60_000)
+		@Scheduled(fixedRate = 3_600_000)
 		@SchedulerLock(name = "import")
 		public void importWithShedLock() {
 			this.runs.add("import with ShedLock");
