@@ -17,7 +17,6 @@ package dev.distributedlock.testsupport;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -27,6 +26,10 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
@@ -63,6 +66,10 @@ public final class TcpProxy implements AutoCloseable {
 	private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
 
 	private final Gate gate = new Gate();
+
+	/** Its threads end when they are idle. */
+	private final Executor deliveries = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS,
+			new SynchronousQueue<>());
 
 	private volatile long delayNanos;
 
@@ -196,7 +203,7 @@ public final class TcpProxy implements AutoCloseable {
 	}
 
 	/**
-	 * Delays each request and response, one after the other.
+	 * Delays each request and response, without limiting the throughput.
 	 * @param delay the delay in each direction
 	 */
 	public void delay(Duration delay) {
@@ -284,7 +291,8 @@ public final class TcpProxy implements AutoCloseable {
 
 	private void pump(Socket from, Socket to, boolean responses, StringBuffer handshake) {
 		byte[] buffer = new byte[16 * 1024];
-		try (InputStream in = from.getInputStream(); OutputStream out = to.getOutputStream()) {
+		CompletableFuture<Void> delayed = CompletableFuture.completedFuture(null);
+		try (InputStream in = from.getInputStream()) {
 			int length = in.read(buffer);
 			while (length >= 0) {
 				long arrivedAt = System.nanoTime();
@@ -294,13 +302,20 @@ public final class TcpProxy implements AutoCloseable {
 				}
 				blockIfPartitioned(handshake);
 				this.gate.await(from, responses);
-				awaitDelay(arrivedAt);
-				if (!responses || !dropsResponse(to)) {
-					out.write((responses ? data : this.rewriter.apply(data)).getBytes(StandardCharsets.ISO_8859_1));
-					out.flush();
+				Runnable delivery = () -> {
+					awaitDelay(arrivedAt);
+					deliver(data, from, to, responses);
+				};
+				if (this.delayNanos == 0 && delayed.isDone()) {
+					delivery.run();
+				}
+				else {
+					// Reading continues, or the delays of pipelined data would add up.
+					delayed = delayed.thenRunAsync(delivery, this.deliveries);
 				}
 				length = in.read(buffer);
 			}
+			delayed.join();
 			blockIfPartitioned(handshake);
 		}
 		catch (IOException ex) {
@@ -318,8 +333,23 @@ public final class TcpProxy implements AutoCloseable {
 		}
 	}
 
+	private void deliver(String data, Socket from, Socket to, boolean response) {
+		if (response && dropsResponse(to)) {
+			return;
+		}
+		try {
+			to.getOutputStream()
+				.write((response ? data : this.rewriter.apply(data)).getBytes(StandardCharsets.ISO_8859_1));
+		}
+		catch (IOException ex) {
+			// Ends the thread that reads, which closes the other socket.
+			close(from);
+		}
+	}
+
 	private void awaitDelay(long arrivedAt) {
-		for (long left = this.delayNanos; left > 0; left = this.delayNanos - (System.nanoTime() - arrivedAt)) {
+		long dueAt = arrivedAt + this.delayNanos;
+		for (long left = dueAt - System.nanoTime(); left > 0; left = dueAt - System.nanoTime()) {
 			LockSupport.parkNanos(left);
 		}
 	}
