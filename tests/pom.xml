@@ -43,6 +43,7 @@
 			<modules>
 				<module>api</module>
 				<module>boot3</module>
+				<module>comparison</module>
 				<module>listeners</module>
 				<module>migration</module>
 				<module>neighbors</module>

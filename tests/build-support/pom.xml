@@ -192,6 +192,19 @@
 				</dependency>
 				<dependency>
 					<groupId>dev.distributedlock</groupId>
+					<artifactId>lock-comparison-tests</artifactId>
+					<version>${project.version}</version>
+					<type>pom</type>
+					<scope>test</scope>
+					<exclusions>
+						<exclusion>
+							<groupId>*</groupId>
+							<artifactId>*</artifactId>
+						</exclusion>
+					</exclusions>
+				</dependency>
+				<dependency>
+					<groupId>dev.distributedlock</groupId>
 					<artifactId>lock-migration-tests</artifactId>
 					<version>${project.version}</version>
 					<type>pom</type>

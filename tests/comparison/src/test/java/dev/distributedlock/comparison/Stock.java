@@ -1,0 +1,45 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.comparison;
+
+import dev.distributedlock.annotation.DistributedLock;
+
+/** A service with a method for each kind of wait time. */
+class Stock {
+
+	@DistributedLock(name = "stock", key = "#id")
+	void sell(long id) {
+		HeldLocks.assertAny();
+	}
+
+	@DistributedLock(name = "stock", key = "#id")
+	void sell(long id, Runnable work) {
+		HeldLocks.assertAny();
+		work.run();
+	}
+
+	@DistributedLock(name = "patient", key = "#id", waitTime = "60s")
+	void sellPatiently(long id, Runnable work) {
+		HeldLocks.assertAny();
+		work.run();
+	}
+
+	@DistributedLock(name = "immediate", key = "#id", waitTime = "0")
+	void sellWithoutWaiting(long id) {
+		HeldLocks.assertAny();
+	}
+
+}
