@@ -107,11 +107,6 @@
 			<artifactId>grpc-stub</artifactId>
 			<scope>test</scope>
 		</dependency>
-		<dependency>
-			<groupId>org.redisson</groupId>
-			<artifactId>redisson</artifactId>
-			<scope>test</scope>
-		</dependency>
 	</dependencies>
 
 	<build>

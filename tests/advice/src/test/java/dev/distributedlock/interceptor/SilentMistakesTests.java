@@ -123,8 +123,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  * wrong key, each with the way in which the user finds out. It also has the correct
  * declarations that resemble them, which must work without a warning.
  * <p>
- * Before a check is removed, its rows must still pass. Before one is added, those of
- * {@link CorrectProgramsTests} must.
+ * Before a check is removed, its rows must still pass. Before one is added, the correct
+ * programs in {@code tests/comparison} must.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class SilentMistakesTests {

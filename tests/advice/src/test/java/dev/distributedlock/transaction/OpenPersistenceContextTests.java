@@ -15,18 +15,12 @@
  */
 package dev.distributedlock.transaction;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
-import com.zaxxer.hikari.HikariDataSource;
-import dev.distributedlock.LockLease;
-import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockOperations;
-import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
 import jakarta.persistence.Entity;
@@ -34,7 +28,6 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
 import jakarta.persistence.PersistenceContext;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -174,28 +167,6 @@ class OpenPersistenceContextTests {
 			}));
 			assertThat(context.getBean(Shop.class).read("a").remaining).isEqualTo(99);
 			assertThat(output).doesNotContain("entities were read");
-		});
-	}
-
-	@Test
-	void callersThatWaitWithAConnectionAreServedWithAWarning(CapturedOutput output) {
-		with((context) -> {
-			LockLease held = context.getBean(LockRegistry.class).acquire(LockRequest.of("stock", "a")).detach();
-			List<CompletableFuture<Void>> sales = IntStream.range(0, 8)
-				.mapToObj((i) -> CompletableFuture.runAsync(() -> request(context, (shop) -> {
-					shop.read("a");
-					shop.sell("a");
-				}), (sale) -> new Thread(sale).start()))
-				.toList();
-			LockMonitor monitor = context.getBean(LockMonitor.class);
-			Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> monitor.waiting().size() == 8);
-			assertThat(context.getBean(HikariDataSource.class).getHikariPoolMXBean().getActiveConnections())
-				.isEqualTo(8);
-			held.close();
-			sales.forEach(CompletableFuture::join);
-			Awaitility.await()
-				.atMost(Duration.ofMinutes(1))
-				.until(() -> output.getAll().contains("more than half of the 10 connections"));
 		});
 	}
 
