@@ -103,7 +103,7 @@ record ClaimRules(Claim claim, Schedule schedule, boolean synchronous, Duration 
 		if (hasCatchUpKey() && !attempt.catchesUp() && (endsSoon || this.schedule.hasOnlyFixedRates())) {
 			return Attempt.CATCH_UP;
 		}
-		return this.schedule.hasFixedRate() ? SkipReason.BACKLOG : SkipReason.TOO_SOON;
+		return SkipReason.BACKLOG;
 	}
 
 	/**

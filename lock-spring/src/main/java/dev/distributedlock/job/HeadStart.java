@@ -42,7 +42,7 @@ final class HeadStart {
 	 * claim, which blocks nothing and only shows that it exists.
 	 *
 	 * Skipping a turn costs a run if nobody takes it. For an interval, the standby claim therefore
-	 * ends before two runs can have failed, so that one from before a restart does not count.
+	 * ends before two runs can have failed, so that one from before a restart has usually expired.
 	 */
 
 	private static final Duration STEP = Duration.ofMillis(100);
@@ -111,7 +111,7 @@ final class HeadStart {
 				left = this.clock.pause(Schedule.shorter(left, STEP)) ? left.minus(STEP) : Duration.ZERO;
 			}
 			if (standby && this.schedule.hasOnlyIntervals() && this.job.backoff().skipsTurn(this.clock.now())) {
-				this.job.activity().turnUsed(this.clock.now());
+				this.job.backlog().turnUsed();
 				Job.logger.warn("Skipped a run of job {}, because it has failed on this instance. Another instance "
 						+ "can take over; otherwise a later run happens here", this.job.site().label());
 				return new Skipped(JobOutcome.SKIPPED);

@@ -47,8 +47,6 @@ public final class JobActivity {
 
 	private @Nullable Instant lastCallEnded;
 
-	private @Nullable Instant lastTurn;
-
 	private @Nullable Instant runningSince;
 
 	private @Nullable Run lastRun;
@@ -110,15 +108,6 @@ public final class JobActivity {
 		return !this.inScheduledCall && this.lastCallEnded == null && first != null && first.isBefore(now);
 	}
 
-	/** Records that a scheduled call has claimed its run, or has left it to others. */
-	synchronized void turnUsed(Instant now) {
-		this.lastTurn = now;
-	}
-
-	synchronized boolean isBacklog(Schedule schedule, Instant now) {
-		return this.lastTurn != null && schedule.isBacklog(this.scheduledSince, this.lastTurn, now);
-	}
-
 	synchronized void runBegins(Instant started) {
 		this.runningSince = started;
 	}
@@ -177,7 +166,6 @@ public final class JobActivity {
 
 	synchronized void forgetClaims() {
 		this.ownClaims.clear();
-		this.lastTurn = null;
 	}
 
 	synchronized @Nullable OwnClaim ownClaim(LockKey key) {

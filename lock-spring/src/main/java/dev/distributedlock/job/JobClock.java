@@ -20,6 +20,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 
+import dev.distributedlock.Ticker;
+
 /**
  * The wall clock that schedules follow, and the only way in which a job sleeps.
  */
@@ -27,13 +29,34 @@ import java.util.concurrent.TimeUnit;
 public interface JobClock {
 
 	/** The system clock. */
-	JobClock SYSTEM = InstantSource.system()::instant;
+	JobClock SYSTEM = new JobClock() {
+
+		@Override
+		public Instant now() {
+			return InstantSource.system().instant();
+		}
+
+		@Override
+		public Instant monotonic() {
+			return Instant.EPOCH.plusNanos(Ticker.system().nanos());
+		}
+
+	};
 
 	/**
 	 * Returns the current time.
 	 * @return the time
 	 */
 	Instant now();
+
+	/**
+	 * Returns the time that fixed rates follow, which does not jump if the wall clock is
+	 * set.
+	 * @return a time with an arbitrary origin
+	 */
+	default Instant monotonic() {
+		return now();
+	}
 
 	/**
 	 * Blocks the current thread.

@@ -95,12 +95,6 @@ final class RunClaims {
 				this.job.claims(call.key(), this.schedule).keySet().iterator().next());
 	}
 
-	/** Skips the calls with which Spring makes up for missed times of a fixed rate. */
-	ClaimOutcome skipBacklog() {
-		return (!this.acquired && this.job.activity().isBacklog(this.schedule, this.clock.now()))
-				? SkipReason.BACKLOG.report(this.job) : new NotNeeded();
-	}
-
 	/**
 	 * Acquires all claims, unless an earlier attempt of this run has done so.
 	 * @param interval the time until the next run
@@ -120,9 +114,6 @@ final class RunClaims {
 			if (outcome instanceof Claimed claimed) {
 				add(new Taken(claim.getKey(), claim.getValue(), this.clock.now()), claimed.held(), interval);
 			}
-		}
-		if (this.schedule.hasFixedRate()) {
-			this.job.activity().turnUsed(this.clock.now());
 		}
 		this.acquired = true;
 		return new NotNeeded();

@@ -224,26 +224,6 @@ record Schedule(List<Task> tasks, Instant triggered) {
 		return areAll(FixedRateTask.class);
 	}
 
-	/**
-	 * Returns whether a call at a fixed rate is for a time that an earlier run has
-	 * covered. A run covers all times up to its start, and one that is about to come.
-	 * @param since when the scheduler started
-	 * @param lastRun when this instance last used its turn
-	 */
-	boolean isBacklog(Instant since, Instant lastRun, Instant now) {
-		Duration interval = claimedInterval();
-		Duration tenth = interval.dividedBy(10);
-		// Punctual runs do not depend on the times, which shift if the wall clock is set.
-		if (!hasOnlyFixedRates() || now.isBefore(lastRun) || now.isAfter(lastRun.plus(interval).minus(tenth))) {
-			return false;
-		}
-		Duration early = shorter(tenth, CORRECTION);
-		Instant covered = lastRun.plus(early);
-		Instant next = Objects.requireNonNull(nextCall(since, null, covered));
-		boolean inInitialDelay = next.equals(nextCall(since, null, Instant.MIN));
-		return next.isAfter(now.plus(early)) && !inInitialDelay;
-	}
-
 	boolean hasOnlyIntervals() {
 		return areAll(IntervalTask.class);
 	}

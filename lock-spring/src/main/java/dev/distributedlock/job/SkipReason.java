@@ -26,7 +26,7 @@ enum SkipReason implements ClaimRules.Step {
 
 	ELSEWHERE(Level.DEBUG, "another instance has claimed it"),
 
-	BACKLOG(Level.INFO, "it was already called in this interval. The missed times of a fixed rate are not made up for"),
+	BACKLOG(Level.INFO, "it was already called in this interval. Missed times are not made up for"),
 
 	MINIMUM_HOLD(Level.INFO, "its previous run was more recent than holdAtLeast"),
 

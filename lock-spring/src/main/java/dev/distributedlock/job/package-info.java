@@ -23,6 +23,7 @@
  * Caller          distinguishes a scheduled call from a manual one
  * JobRun          one call: claims the run, and runs the method under the job's lock
  * Schedule        derives the claims, wait times and lease of a run
+ * Backlog         recognizes calls for the missed times of a fixed rate
  * RunClaims       holds these claims, and leaves them to the store
  * ClaimRules      decides whether to ask for a claim again, or to skip for a SkipReason
  * ClaimCalls      makes the calls to the store

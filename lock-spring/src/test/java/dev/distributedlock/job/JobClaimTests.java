@@ -18,9 +18,11 @@ package dev.distributedlock.job;
 import java.time.Duration;
 
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -114,6 +116,31 @@ class JobClaimTests {
 		cluster.time.run();
 		assertThat(instance.runs).hasSize(3);
 		assertThat(instance.runs.get(2)).isAfter(instance.runs.get(1).plusSeconds(597));
+	}
+
+	/** As with a random initial delay, or a slow {@code SchedulingConfigurer}. */
+	@ParameterizedTest
+	@ValueSource(ints = { -90, -20, 20, 40, 100 })
+	void punctualRunFollowsALateOneIfTheSchedulerHasNotStartedWhenExpected(int seconds) {
+		JobCluster cluster = new JobCluster("rate PT1M", Duration.ofMinutes(10));
+		JobCluster.Instance instance = cluster.start(Duration.ZERO,
+				(it) -> it.nextCallDelay = Duration.ofSeconds((it.runs.size() % 2 == 1) ? 45 : 0));
+		cluster.time.start(Duration.ZERO,
+				() -> instance.job.activity().schedulerStarts(instance.clock.now().minusSeconds(seconds)));
+		cluster.time.run();
+		assertThat(instance.runs).hasSize(10);
+	}
+
+	@Test
+	void runThatHasWaitedForItsLockStandsForTheTimesThatHavePassed() {
+		JobCluster cluster = new JobCluster("rate PT1M", Duration.ofSeconds(200));
+		cluster.configured = LockOptions.builder().waitTime(Duration.ofMinutes(10)).build();
+		JobCluster.Instance instance = cluster.start(Duration.ofSeconds(1), (it) -> {
+		});
+		cluster.time.start(Duration.ZERO,
+				() -> instance.registry.acquire(cluster.declared.holdAtLeast(Duration.ofSeconds(150))).close());
+		cluster.time.run();
+		assertThat(instance.runs).as("after 150 and 181 seconds").hasSize(2);
 	}
 
 	@Test

@@ -63,6 +63,8 @@ final class JobCluster {
 
 	LockRequest declared = LockRequest.of("report");
 
+	LockOptions configured = LockOptions.NONE;
+
 	StoreTraits traits = StoreTraits.PLAIN;
 
 	/** Several schedules are separated by {@code " and "}. */
@@ -120,12 +122,14 @@ final class JobCluster {
 			JobCluster cluster = JobCluster.this;
 			this.work = work;
 			this.clock = new SimulatedClock(cluster.time, THREE.minusSeconds(10).minus(lag));
+			LockSettings settings = new LockSettings(LockOptions.NONE, Map.of("report", cluster.configured));
 			this.registry = DefaultLockRegistry.builder(cluster.store.connect(() -> !this.crashed))
+				.settings(settings)
 				.ticker(cluster.time)
 				.build();
 			List<Task> tasks = cluster.schedules.stream().map(SimulatedClock::task).toList();
-			this.jobs = new JobLocks((site) -> new JobSchedules.Declared(tasks, true), this.clock,
-					() -> new LockSettings(LockOptions.NONE, Map.of()), () -> cluster.traits);
+			this.jobs = new JobLocks((site) -> new JobSchedules.Declared(tasks, true), this.clock, () -> settings,
+					() -> cluster.traits);
 			this.job = this.jobs.register(SITE, cluster.declared, () -> false);
 		}
 

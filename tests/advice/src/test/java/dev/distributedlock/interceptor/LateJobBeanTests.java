@@ -51,6 +51,7 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.support.ScheduledMethodRunnable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
@@ -158,6 +159,17 @@ class LateJobBeanTests {
 				.run((child) -> child.getBean(Delay.class)));
 		}
 		assertThat(runs).hasValue(1);
+	}
+
+	@Test
+	void furtherCallsWithinAFixedDelayAreLoggedOnce(CapturedOutput output) {
+		inScope(Delay.class, BeanDefinition.SCOPE_PROTOTYPE).run((context) -> {
+			Runnable task = new ScheduledMethodRunnable(context.getBean(Delay.class), "run");
+			task.run();
+			task.run();
+		});
+		assertThat(runs).hasValue(1);
+		assertThat(output).containsOnlyOnce("Skipped a run").doesNotContain("WARN");
 	}
 
 	@Test
