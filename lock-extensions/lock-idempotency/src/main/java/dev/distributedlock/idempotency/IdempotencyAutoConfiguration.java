@@ -25,6 +25,7 @@ import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.settings.DatabaseSchema;
 import dev.distributedlock.autoconfigure.store.StartupDatabase;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import dev.distributedlock.autoconfigure.store.TableCreation;
 import dev.distributedlock.idempotency.IdempotentCalls.Databases;
 import dev.distributedlock.idempotency.IdempotentCalls.Outcomes;
 import dev.distributedlock.interceptor.call.DistributedLockAdvisor;
@@ -32,6 +33,7 @@ import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import dev.distributedlock.internal.Guides;
 import dev.distributedlock.internal.Internal;
 import dev.distributedlock.internal.concurrent.TimerThread;
+import dev.distributedlock.internal.jdbc.UniqueKey;
 import dev.distributedlock.store.jdbc.autoconfigure.ApplicationDataSource;
 import dev.distributedlock.store.jdbc.autoconfigure.JdbcLockStoreProperties;
 import dev.distributedlock.store.jdbc.autoconfigure.TransactionDatabase;
@@ -134,16 +136,25 @@ public final class IdempotencyAutoConfiguration {
 			// If this fails, either the table already exists or reading it will fail as
 			// well.
 			table.setContinueOnError(true);
-			table.execute(dataSource);
+			TableCreation.ifMissing(dataSource, results.name(), () -> table.execute(dataSource));
 		}
 		try (Connection connection = dataSource.getConnection()) {
-			database.check(connection, results.name(), results::checkEngine);
-			results.checkAccess(connection);
-			if (!connection.getAutoCommit()) {
-				connection.rollback();
+			boolean before = connection.getAutoCommit();
+			// The checks tolerate some failures, which would abort a transaction.
+			connection.setAutoCommit(true);
+			try {
+				database.check(connection, results.name(), results::checkLocking);
+				results.checkAccess(connection);
+			}
+			finally {
+				connection.setAutoCommit(before);
 			}
 		}
 		catch (SQLException ex) {
+			if (UniqueKey.UNFIT_TABLE.equals(ex.getSQLState())) {
+				throw new StoreStartupException("@Idempotent cannot recognize repeated calls. " + ex.getMessage(),
+						"Repair the table; see " + UniqueKey.GUIDE, ex);
+			}
 			throw new StoreStartupException(
 					"The results of idempotent calls cannot be stored in the application's database: "
 							+ ex.getMessage(),

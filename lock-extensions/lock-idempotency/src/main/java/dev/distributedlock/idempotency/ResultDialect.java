@@ -150,9 +150,13 @@ enum ResultDialect {
 	 * has.
 	 */
 	String lockAvailable(String table, int ids) {
-		// MySQL would scan a small table, and lock all of it.
-		return "select id from " + table + (isMySql() ? " force index (primary)" : "") + " where id in ("
-				+ String.join(", ", Collections.nCopies(ids, "?")) + ")"
+		if (isMySql()) {
+			// With a list, it would scan a small table, and lock all of it. An index hint
+			// would fail for a view, and for a unique instead of a primary key.
+			return String.join(" union all ",
+					Collections.nCopies(ids, "(select id from " + table + " where id = ? for update skip locked)"));
+		}
+		return "select id from " + table + " where id in (" + String.join(", ", Collections.nCopies(ids, "?")) + ")"
 				+ ((this != STANDARD) ? " for update skip locked" : "");
 	}
 

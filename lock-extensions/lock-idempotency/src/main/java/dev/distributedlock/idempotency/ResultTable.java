@@ -27,11 +27,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 import javax.sql.DataSource;
 
 import dev.distributedlock.idempotency.Claim.StoredResult;
+import dev.distributedlock.internal.jdbc.UniqueKey;
 import dev.distributedlock.store.jdbc.ServerChecks;
 import org.jspecify.annotations.Nullable;
 
@@ -92,8 +94,10 @@ final class ResultTable {
 		return this.name;
 	}
 
-	void checkEngine(Connection connection) throws SQLException {
+	/** Checks that the row of a call makes a duplicate wait. */
+	void checkLocking(Connection connection) throws SQLException {
 		ServerChecks.checkEngine(connection, this.name);
+		new UniqueKey(this.name, "id", Set.of("request", "answer", "expires_at")).verify(connection);
 	}
 
 	/**

@@ -74,7 +74,7 @@ final class RowClaims {
 			if (claim.isSettled()) {
 				// Not before the claim, which must be the first statement, nor after the
 				// method, whose result could not be rolled back.
-				this.database.check(connection, this.results.name(), this.results::checkEngine);
+				this.database.check(connection, this.results.name(), this.results::checkLocking);
 			}
 			return claim;
 		}

@@ -18,7 +18,9 @@ package dev.distributedlock.autoconfigure.settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
 
+import dev.distributedlock.internal.jdbc.TableName;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
@@ -47,9 +49,10 @@ public final class DatabaseSchema {
 		if (!StringUtils.hasText(schema)) {
 			return table;
 		}
-		if (!schema.matches("[A-Za-z_][A-Za-z0-9_]*")) {
+		if (!TableName.isIdentifier(schema)) {
 			throw new InvalidConfigurationPropertyValueException(PROPERTY, schema,
-					"It must be a database schema name that contains only letters, digits and '_'.");
+					"It must be a database schema name that contains only letters, digits and '_', or a quoted name. "
+							+ "In YAML, write '\"order-service\"', or '`order-service`' for MySQL and MariaDB.");
 		}
 		return table.contains(".") ? table : schema + '.' + table;
 	}
@@ -63,7 +66,8 @@ public final class DatabaseSchema {
 	 */
 	public static Resource rename(Resource script, String table, String name) {
 		try {
-			String text = script.getContentAsString(StandardCharsets.UTF_8).replaceAll("\\b" + table + "\\b", name);
+			String text = script.getContentAsString(StandardCharsets.UTF_8)
+				.replaceAll("\\b" + table + "\\b", Matcher.quoteReplacement(name));
 			return new ByteArrayResource(text.getBytes(StandardCharsets.UTF_8), script.getDescription());
 		}
 		catch (IOException ex) {

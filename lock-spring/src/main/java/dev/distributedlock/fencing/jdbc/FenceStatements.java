@@ -21,6 +21,8 @@ import java.util.Objects;
 
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DuplicateKeyException;
+import org.springframework.dao.IncorrectResultSizeDataAccessException;
+import org.springframework.dao.support.DataAccessUtils;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -71,11 +73,12 @@ final class FenceStatements {
 	 * Returns the largest token of a key that has a row.
 	 * @throws ConcurrencyFailureException if the row is not visible because another
 	 * transaction has inserted it after this transaction took its snapshot
+	 * @throws IncorrectResultSizeDataAccessException if the key has several rows
 	 */
 	long seen(JdbcTemplate jdbc, String key) {
-		return jdbc.queryForList("select fence from " + this.table + " where lock_key = ?", Long.class, key)
-			.stream()
-			.findFirst()
+		return DataAccessUtils
+			.optionalResult(
+					jdbc.queryForList("select fence from " + this.table + " where lock_key = ?", Long.class, key))
 			.orElseThrow(() -> new ConcurrencyFailureException("Another transaction has written the first fencing "
 					+ "token for this lock since the current transaction began; retry the transaction"));
 	}
@@ -120,7 +123,8 @@ final class FenceStatements {
 		try {
 			jdbc.update("insert into " + this.table + " (lock_key, fence, written_at) values (?, ?, current_timestamp)",
 					key, token);
-			return true;
+			// Without its key, the table accepts a second row.
+			return seen(jdbc, key) == token;
 		}
 		catch (DuplicateKeyException ex) {
 			jdbc.execute((ConnectionCallback<Boolean>) (connection) -> {

@@ -15,7 +15,10 @@
  */
 package dev.distributedlock.fencing.jdbc;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Objects;
+import java.util.Set;
 
 import javax.sql.DataSource;
 
@@ -23,9 +26,13 @@ import dev.distributedlock.StaleTokenException;
 import dev.distributedlock.fencing.FencingGuard;
 import dev.distributedlock.fencing.FencingToken;
 import dev.distributedlock.internal.Guides;
+import dev.distributedlock.internal.Internal;
+import dev.distributedlock.internal.jdbc.TableName;
+import dev.distributedlock.internal.jdbc.UniqueKey;
 import dev.distributedlock.transaction.DataSourceTransactions;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.dao.IncorrectResultSizeDataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -88,14 +95,11 @@ public final class JdbcFencingGuard implements FencingGuard {
 	/**
 	 * Creates a guard.
 	 * @param dataSource the data source of the protected transactions
-	 * @param table the table, optionally with a schema: letters, digits, underscores and
-	 * dots
+	 * @param table the table, optionally with a schema; both may be quoted
 	 */
 	public JdbcFencingGuard(DataSource dataSource, String table) {
 		Objects.requireNonNull(dataSource, "'dataSource' must not be null");
-		if (!table.matches("[\\p{L}_][\\p{L}\\p{N}_]*(\\.[\\p{L}_][\\p{L}\\p{N}_]*)*")) {
-			throw new IllegalArgumentException("'table' must be a plain table name but was '" + table + "'");
-		}
+		TableName.requireValid(table);
 		this.table = table;
 		this.jdbc = new JdbcTemplate(dataSource);
 		this.transactions = new DataSourceTransactions(dataSource);
@@ -106,7 +110,7 @@ public final class JdbcFencingGuard implements FencingGuard {
 	 * @throws StaleTokenException if a larger token has been accepted; the transaction
 	 * must be rolled back, as {@code @Transactional} does
 	 * @throws IllegalStateException if there is no transaction on this data source, or if
-	 * the table does not exist
+	 * the table does not exist or lacks its key
 	 * @throws org.springframework.dao.DataAccessException if the database failed
 	 */
 	@Override
@@ -118,13 +122,42 @@ public final class JdbcFencingGuard implements FencingGuard {
 						statements.seen(this.jdbc, token.key().value()));
 			}
 		}
+		catch (IncorrectResultSizeDataAccessException ex) {
+			throw missingKey(ex);
+		}
 		catch (BadSqlGrammarException ex) {
+			if (ex.getCause() instanceof SQLException cause && UniqueKey.UNFIT_TABLE.equals(cause.getSQLState())) {
+				throw missingKey(ex);
+			}
 			throw new IllegalStateException("The fencing guard cannot use the table '" + this.table
 					+ "'. Create it with your migration tool, as shown in " + Guides.URL
 					+ "guides/fencing.md#create-the-table, or set distributed-lock.fencing.jdbc.initialize-schema=embedded to create '"
 					+ DEFAULT_TABLE + "' at startup in an in-memory database such as H2 ('always' for any database)",
 					ex);
 		}
+	}
+
+	/**
+	 * Checks the key of the table, outside of a transaction.
+	 * @throws SQLException if the key is missing, or the database failed
+	 * @hidden
+	 */
+	@Internal
+	public void verifyKey() throws SQLException {
+		try (Connection connection = Objects.requireNonNull(this.jdbc.getDataSource()).getConnection()) {
+			key().verify(connection);
+			if (!connection.getAutoCommit()) {
+				connection.rollback();
+			}
+		}
+	}
+
+	private UniqueKey key() {
+		return new UniqueKey(this.table, "lock_key", Set.of("fence", "written_at"));
+	}
+
+	private IllegalStateException missingKey(Exception cause) {
+		return new IllegalStateException(key().missing() + ". Next step: repair it; see " + UniqueKey.GUIDE, cause);
 	}
 
 	private FenceStatements transactionalStatements() {

@@ -22,8 +22,10 @@ import javax.sql.DataSource;
 
 import dev.distributedlock.autoconfigure.settings.DatabaseSchema;
 import dev.distributedlock.autoconfigure.store.StartupDatabase;
+import dev.distributedlock.autoconfigure.store.TableCreation;
 import dev.distributedlock.fencing.jdbc.JdbcFencingGuard;
 
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -48,7 +50,7 @@ import org.springframework.util.StringUtils;
 
 /**
  * Auto-configuration of the fencing guard for relational databases. The guard does
- * nothing until it is called. An application with several data sources defines a guard
+ * nothing until a bean uses it. An application with several data sources defines a guard
  * for each one that it wants to protect.
  */
 @AutoConfiguration(afterName = { "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
@@ -63,6 +65,11 @@ public final class JdbcFencingGuardAutoConfiguration {
 	JdbcFencingGuard distributedLockJdbcFencingGuard(DataSource dataSource, JdbcFencingGuardProperties properties,
 			Environment environment) {
 		return new JdbcFencingGuard(dataSource, qualified(properties.table(), environment));
+	}
+
+	@Bean("dev.distributedlock.fenceTableCheck")
+	FenceTableCheck distributedLockFenceTableCheck(ConfigurableListableBeanFactory beans) {
+		return new FenceTableCheck(beans);
 	}
 
 	static String qualified(String table, Environment environment) {
@@ -103,7 +110,8 @@ public final class JdbcFencingGuardAutoConfiguration {
 				List<Resource> renamed = new ArrayList<>();
 				scripts.forEach(
 						(script) -> renamed.add(DatabaseSchema.rename(script, JdbcFencingGuard.DEFAULT_TABLE, table)));
-				super.runScripts(new Scripts(renamed).continueOnError(scripts.isContinueOnError()));
+				TableCreation.ifMissing(dataSource, table,
+						() -> super.runScripts(new Scripts(renamed).continueOnError(scripts.isContinueOnError())));
 			}
 
 		};

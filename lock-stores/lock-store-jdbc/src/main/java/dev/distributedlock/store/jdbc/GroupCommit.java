@@ -61,7 +61,10 @@ final class GroupCommit {
 
 	private final ConnectionWorkers workers;
 
-	GroupCommit(LockRows lockRows, BatchRows batchRows, ConnectionWorkers workers) {
+	private final LockTableCheck check;
+
+	GroupCommit(LockRows lockRows, BatchRows batchRows, ConnectionWorkers workers, LockTableCheck check) {
+		this.check = check;
 		this.lockRows = lockRows;
 		this.batchRows = batchRows;
 		this.workers = workers;
@@ -168,6 +171,9 @@ final class GroupCommit {
 
 		private boolean run(Connection connection) throws SQLException {
 			this.rejected = false;
+			if (!commands().isEmpty() && commands().get(0).urgency == Urgency.ATTEMPT) {
+				GroupCommit.this.check.beforeGrant(connection);
+			}
 			List<List<LockCommand<?>>> locks = byLock(commands().stream().filter(LockCommand::isPending).toList());
 			if (locks.isEmpty()) {
 				return true;

@@ -83,6 +83,8 @@ public final class JdbcLockStore implements LockStore {
 
 	private final LockTable table;
 
+	private final LockTableCheck tableCheck;
+
 	private final TimerThread timer = new TimerThread("distributed-lock-jdbc-timer");
 
 	private final Subscribers subscribers = new Subscribers(this.timer);
@@ -123,6 +125,7 @@ public final class JdbcLockStore implements LockStore {
 		this.workers = new ConnectionWorkers(sessions, options.workers(), options.table(), this.timer);
 		this.dialect = (options.dialect() != null) ? JdbcDialect.of(options.dialect()) : detect();
 		this.table = new LockTable(this.dialect, options.table(), options.commandTimeout());
+		this.tableCheck = new LockTableCheck(this.table, options.table());
 		this.poll = new GrantPoll(this.subscribers, this.timer, options.pollInterval(), this::receivesNoMessages,
 				this::observe);
 		this.channel = (this.dialect.canNotify() && options.notifications()) ? new PostgresChannel(sessions,
@@ -130,7 +133,7 @@ public final class JdbcLockStore implements LockStore {
 		this.lockRows = new LockRows(this.table,
 				(this.channel != null) ? this.channel.name() : LockTable.NOWHERE + UUID.randomUUID());
 		BatchRows batchRows = new BatchRows(this.table, this.lockRows);
-		this.commands = new GroupCommit(this.lockRows, batchRows, this.workers);
+		this.commands = new GroupCommit(this.lockRows, batchRows, this.workers, this.tableCheck);
 		this.traits = traits(this.channel != null);
 		this.housekeeping = new Housekeeping(this.timer, this.workers, this.table, batchRows, purgeAfter());
 		this.sleep = new IdleSleep(this.timer, sessions, this.workers, this.channel, this.housekeeping);
@@ -293,6 +296,7 @@ public final class JdbcLockStore implements LockStore {
 	public CompletionStage<Map<String, Object>> probe() {
 		return call(Urgency.ATTEMPT, (connection) -> {
 			this.table.probe(connection);
+			this.tableCheck.run(connection);
 			if (this.channel != null) {
 				// Nobody listens on this channel. Without this check, a database that
 				// lacks the function would fail only when a lock with waiters is

@@ -16,8 +16,8 @@
 package dev.distributedlock.store.jdbc;
 
 import java.time.Duration;
-import java.util.regex.Pattern;
 
+import dev.distributedlock.internal.jdbc.TableName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,13 +44,8 @@ public record JdbcLockStoreOptions(String table, @Nullable String dialect, int w
 	/** The table name in the schema scripts. */
 	public static final String DEFAULT_TABLE = "distributed_lock";
 
-	private static final Pattern TABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*(\\.[A-Za-z_][A-Za-z0-9_]*){0,2}");
-
 	public JdbcLockStoreOptions {
-		if (!TABLE.matcher(table).matches()) {
-			throw new IllegalArgumentException("'table' must consist of letters, digits and '_', optionally after a "
-					+ "schema and '.', but was '" + table + "'");
-		}
+		TableName.requireValid(table);
 		if (dialect != null) {
 			dialect = JdbcDialect.of(dialect).id();
 		}

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 import dev.distributedlock.LockKey;
+import dev.distributedlock.internal.jdbc.UniqueKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.jdbc.NamedSql.Parameters;
@@ -48,6 +49,8 @@ final class LockTable {
 
 	/** Sorts before all ids, also in Oracle, where an empty string is null. */
 	static final String BEGIN = " ";
+
+	static final String NO_TOKEN = "The database granted a lock but returned no token";
 
 	private static final int MAX_IDS = 256;
 
@@ -123,7 +126,7 @@ final class LockTable {
 					long token = generatedKey(statement);
 					// An updated row counts twice, and an unchanged one at most once.
 					if (count > 1 && token == 0) {
-						throw new SQLException("The database granted a lock but returned no token");
+						throw new SQLException(NO_TOKEN, UniqueKey.UNFIT_TABLE);
 					}
 					yield (count > 0 && token > 0) ? OptionalLong.of(token) : OptionalLong.empty();
 				}

@@ -22,6 +22,7 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 
 import dev.distributedlock.internal.Internal;
+import dev.distributedlock.internal.jdbc.TableName;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -112,7 +113,8 @@ public final class ServerChecks {
 			return;
 		}
 		try (Statement statement = connection.createStatement();
-				ResultSet other = statement.executeQuery(describe("engine", table) + " and engine<>'InnoDB'")) {
+				ResultSet other = statement
+					.executeQuery(describe(connection, "engine", table) + " and engine<>'InnoDB'")) {
 			if (other.next()) {
 				throw new SQLException("The rows of the table " + table + " cannot be locked: its engine is "
 						+ other.getString(1) + ". Next step: alter table " + table + dialect.storage());
@@ -121,11 +123,11 @@ public final class ServerChecks {
 	}
 
 	/** Returns a query for the metadata of a table in MySQL or MariaDB. */
-	static String describe(String columns, String table) {
-		int dot = table.indexOf('.');
-		String schema = (dot >= 0) ? "'" + table.substring(0, dot) + "'" : "database()";
+	static String describe(Connection connection, String columns, String table) throws SQLException {
+		TableName name = TableName.of(connection, table);
+		String schema = table.contains(".") ? "'" + name.schema() + "'" : "database()";
 		return "select " + columns + " from information_schema.tables where table_schema=" + schema
-				+ " and table_name='" + table.substring(dot + 1) + "'";
+				+ " and table_name='" + name.name() + "'";
 	}
 
 	/**

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.TimeoutException;
 
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.jdbc.UniqueKey;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,8 @@ enum SqlProblem {
 	OTHER_TABLE("compare the columns of the table with the script schema-<database>.sql in lock-store-jdbc, or choose "
 			+ "another name with 'distributed-lock.jdbc.table'"),
 
+	UNFIT_TABLE("repair the table as described in " + UniqueKey.GUIDE),
+
 	NO_PERMISSION("grant the user select, insert, update and delete on the table, and the right to create it if the "
 			+ "application does that"),
 
@@ -62,7 +65,8 @@ enum SqlProblem {
 
 	UNFIT_SERVER("use PostgreSQL 9.5, MySQL 8, MariaDB 10.5, H2 2, SQL Server 2016, Oracle 12.2, or a later version. "
 			+ "If 'distributed-lock.jdbc.dialect' is set, check that it names this product. If only pg_notify is "
-			+ "missing, set 'distributed-lock.jdbc.notifications' to false"),
+			+ "missing, set 'distributed-lock.jdbc.notifications' to false. In MySQL and MariaDB, quote a "
+			+ "schema with backticks"),
 
 	OTHER("correct the problem that the database or the data source reports");
 
@@ -71,7 +75,8 @@ enum SqlProblem {
 			Map.entry("42S04", NO_TABLE), Map.entry("3F000", NO_TABLE), Map.entry("42703", OTHER_TABLE),
 			Map.entry("42S22", OTHER_TABLE), Map.entry("42804", OTHER_TABLE), Map.entry("42501", NO_PERMISSION),
 			Map.entry("90096", NO_PERMISSION), Map.entry("90097", READ_ONLY), Map.entry("42601", UNFIT_SERVER),
-			Map.entry("42883", UNFIT_SERVER), Map.entry("0A000", UNFIT_SERVER), Map.entry("53300", NO_CONNECTION));
+			Map.entry("42883", UNFIT_SERVER), Map.entry("0A000", UNFIT_SERVER), Map.entry("53300", NO_CONNECTION),
+			Map.entry(UniqueKey.UNFIT_TABLE, UNFIT_TABLE));
 
 	/** A row that was changed after the snapshot of a statement. */
 	private static final int MARIADB_CHANGED = 1020;

@@ -33,6 +33,7 @@ import dev.distributedlock.LockStoreException;
 import dev.distributedlock.Ticker;
 import dev.distributedlock.internal.Guides;
 import dev.distributedlock.internal.Internal;
+import dev.distributedlock.internal.jdbc.UniqueKey;
 
 /**
  * Exclusive locks that are bound to the caller's transaction. The database releases them
@@ -92,17 +93,18 @@ public final class TransactionLocks {
 	 */
 	public static TransactionLocks of(Connection connection, String table, boolean create) throws SQLException {
 		TransactionLocks locks = unchecked(connection, table);
-		if (create && locks.dialect.locksRows()) {
-			boolean before = connection.getAutoCommit();
-			connection.setAutoCommit(true);
-			try {
+		boolean before = connection.getAutoCommit();
+		// In a serializable transaction, counting the rows would lock all of them.
+		connection.setAutoCommit(true);
+		try {
+			if (create && locks.dialect.locksRows()) {
 				locks.createTable(connection);
 			}
-			finally {
-				connection.setAutoCommit(before);
-			}
+			locks.checkTable(connection);
 		}
-		locks.checkTable(connection);
+		finally {
+			connection.setAutoCommit(before);
+		}
 		locks.checkStatement(connection);
 		return locks;
 	}
@@ -134,6 +136,7 @@ public final class TransactionLocks {
 					+ ", with the ids 0 to " + (SLOTS - 1));
 		}
 		ServerChecks.checkEngine(connection, this.table);
+		new UniqueKey(this.table, "id", Set.of()).verify(connection);
 	}
 
 	/**
@@ -292,7 +295,7 @@ public final class TransactionLocks {
 	 * timeout: its driver logs a warning, and the server may be configured to roll back.
 	 */
 	private boolean looksComplete(Connection connection) throws SQLException {
-		String query = ServerChecks.describe("table_rows, @@innodb_rollback_on_timeout", this.table);
+		String query = ServerChecks.describe(connection, "table_rows, @@innodb_rollback_on_timeout", this.table);
 		try (Statement statement = connection.createStatement(); ResultSet status = statement.executeQuery(query)) {
 			return status.next() && status.getLong(1) >= (status.getBoolean(2) ? 1 : SLOTS);
 		}

@@ -563,15 +563,20 @@ abstract class GroupCommitContract {
 
 	private JdbcLockStore intercepted(JdbcLockStoreOptions.Builder options) {
 		String url = this.database.url().replaceFirst("//[^/]*", "//127.0.0.1:" + this.proxy.port());
-		return closing(new JdbcLockStore(new DriverManagerDataSource(url, this.database.server().user(), "") {
+		JdbcLockStore created = closing(
+				new JdbcLockStore(new DriverManagerDataSource(url, this.database.server().user(), "") {
 
-			@Override
-			public Connection getConnection() throws SQLException {
-				setConnectionProperties(GroupCommitContract.this.driver);
-				return intercepted(super.getConnection());
-			}
+					@Override
+					public Connection getConnection() throws SQLException {
+						setConnectionProperties(GroupCommitContract.this.driver);
+						return intercepted(super.getConnection());
+					}
 
-		}, options.build()));
+				}, options.build()));
+		// The first attempt also checks the table.
+		Database.await(created.acquire(new AcquireCommand(LockKey.of("first"), "first", "here", LEASE, false)));
+		this.jdbc.update("delete from " + this.table + " where id = ?", NameCodec.id(LockKey.of("first")));
+		return created;
 	}
 
 	private Connection intercepted(Connection connection) {

@@ -65,7 +65,8 @@ class GroupCommitTests {
 				table, this.now::get)) {
 			LockTable lockTable = new LockTable(JdbcDialect.H2, table, TIMEOUT);
 			LockRows rows = new LockRows(lockTable, LockTable.NOWHERE);
-			GroupCommit attempts = new GroupCommit(rows, new BatchRows(lockTable, rows), workers);
+			GroupCommit attempts = new GroupCommit(rows, new BatchRows(lockTable, rows), workers,
+					new LockTableCheck(lockTable, table));
 			CompletableFuture<AcquireResult> first = deadline().applyTo(() -> acquire(attempts, "first"));
 			CompletableFuture<Boolean> other = deadline().applyTo(
 					() -> workers.call(ConnectionWorkers.Urgency.RELEASE, (connection) -> true).toCompletableFuture());

@@ -1,0 +1,118 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.idempotency;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+
+import javax.sql.DataSource;
+
+import dev.distributedlock.idempotency.AdaptedSchema.Shop;
+import dev.distributedlock.idempotency.IdempotencyIntegrationTests.Database;
+import dev.distributedlock.testsupport.StartupFailure;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for instances that create all tables of the library at startup.
+ */
+@Tag("merge")
+class SchemaInitializationIntegrationTests {
+
+	private static final Executor THREADS = (task) -> new Thread(task).start();
+
+	private static ApplicationContextRunner creating(AdaptedSchema schema) {
+		return schema.application()
+			.withPropertyValues("distributed-lock.jdbc.initialize-schema=always",
+					"distributed-lock.fencing.jdbc.initialize-schema=always");
+	}
+
+	/** Whatever waits for that transaction makes the others wait behind it. */
+	@ParameterizedTest
+	@CsvSource({ "POSTGRESQL, false", "MYSQL, false", "MARIADB, false", "H2, false", "MYSQL, true" })
+	void startupDoesNotWaitForATransactionThatUsesAllTables(Database database, boolean serializable) {
+		try (AdaptedSchema schema = new AdaptedSchema(database)) {
+			ApplicationContextRunner second = serializable
+					? creating(schema).withPropertyValues("spring.datasource.hikari.auto-commit=false",
+							"spring.datasource.hikari.transaction-isolation=TRANSACTION_SERIALIZABLE")
+					: creating(schema);
+			creating(schema).run((first) -> first.getBean(TransactionTemplate.class).executeWithoutResult((status) -> {
+				Shop shop = first.getBean(Shop.class);
+				shop.refund("slow");
+				shop.pay("slow");
+				shop.write("slow", 1);
+				new JdbcTemplate(first.getBean(DataSource.class)).execute("select id from distributed_lock");
+				assertThat(CompletableFuture.runAsync(() -> second.run((context) -> assertThat(context).hasNotFailed()),
+						THREADS))
+					.succeedsWithin(Duration.ofSeconds(30));
+			}));
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "POSTGRESQL", "MYSQL", "MARIADB" })
+	void instancesStartTogetherOnAnEmptyDatabase(Database database) {
+		try (AdaptedSchema schema = new AdaptedSchema(database)) {
+			CompletableFuture.allOf(Stream.generate(
+					() -> CompletableFuture.runAsync(() -> creating(schema).run(AdaptedSchema::assertWorks), THREADS))
+				.limit(4)
+				.toArray(CompletableFuture<?>[]::new)).join();
+		}
+	}
+
+	@Test
+	void tablesOfALaterSchemaInTheSearchPathAreNotAdopted() {
+		try (AdaptedSchema own = new AdaptedSchema(Database.POSTGRESQL);
+				AdaptedSchema other = new AdaptedSchema(Database.POSTGRESQL).create()) {
+			creating(own)
+				.withPropertyValues("spring.datasource.hikari.connection-init-sql=set search_path = " + own.name + ", "
+						+ other.name)
+				.run(AdaptedSchema::assertWorks);
+			assertThat(other.admin()
+				.queryForList("select id from idempotent_answer union select lock_key from lock_fence")).isEmpty();
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void schemaNameMayBeQuoted(Database database) {
+		try (AdaptedSchema schema = new AdaptedSchema(database)) {
+			String quote = schema.isMySql() ? "`" : "\"";
+			String quoted = quote + "Order-Service $1." + schema.name + quote;
+			schema.run("create schema " + quoted);
+			ApplicationContextRunner application = creating(schema)
+				.withPropertyValues("distributed-lock.jdbc.schema=" + quoted);
+			application.run(AdaptedSchema::assertWorks);
+			schema.run("alter table " + quoted + ".idempotent_answer drop "
+					+ ((database == Database.POSTGRESQL) ? "constraint idempotent_answer_pkey" : "primary key"));
+			application.run((context) -> assertThat(StartupFailure.analysis(context).getDescription())
+				.contains("alter table " + quoted + ".idempotent_answer add"));
+			schema.run("drop schema " + quoted + (schema.isMySql() ? "" : " cascade"));
+		}
+	}
+
+}
