@@ -60,6 +60,13 @@ public interface ChangingSettings {
 	 */
 	Optional<Duration> idleTimeout();
 
+	/**
+	 * Returns whether the application's pool is known to have no connection. Called about
+	 * once a second while the store is not used.
+	 * @return whether the store may sleep now
+	 */
+	boolean isPoolEmpty();
+
 	/** Allows the next connection the {@link #WAKE_UP_TIMEOUT}. */
 	void expectWakeUp();
 

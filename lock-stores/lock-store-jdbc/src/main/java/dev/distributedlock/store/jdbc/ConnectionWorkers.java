@@ -150,8 +150,17 @@ final class ConnectionWorkers implements AutoCloseable {
 	 * {@link LockStoreException}
 	 */
 	<T> CompletionStage<T> call(Urgency urgency, Work<T> work) {
+		return call(urgency, work, /* background= */ false);
+	}
+
+	/** Runs work that does not justify taking a connection from the application. */
+	<T> CompletionStage<T> callInBackground(Urgency urgency, Work<T> work) {
+		return call(urgency, work, /* background= */ true);
+	}
+
+	private <T> CompletionStage<T> call(Urgency urgency, Work<T> work, boolean background) {
 		Call<T> call = new Call<>(urgency, this.numbers.getAndIncrement(), work, CommandDeadline.current(),
-				new CompletableFuture<>(), /* retried= */ false);
+				new CompletableFuture<>(), background, /* retried= */ false);
 		add(call);
 		return call.response;
 	}
@@ -215,7 +224,7 @@ final class ConnectionWorkers implements AutoCloseable {
 	private void run() {
 		Opened opened;
 		try {
-			opened = this.sessions.openOrBorrow(this::hasNoConnection);
+			opened = this.sessions.openOrBorrow(this::mayBorrow);
 		}
 		// Kotlin code can throw undeclared checked exceptions.
 		catch (Throwable ex) {
@@ -229,13 +238,13 @@ final class ConnectionWorkers implements AutoCloseable {
 			usable = worker.work();
 		}
 		finally {
-			opened.session().close(usable);
+			opened.close(usable, worker.reasonToEnd(usable));
 			end(worker);
 		}
 	}
 
-	private synchronized boolean hasNoConnection() {
-		return this.workers.isEmpty();
+	private synchronized boolean mayBorrow() {
+		return this.workers.isEmpty() && (this.calls.isEmpty() || !this.calls.stream().allMatch(Call::background));
 	}
 
 	private void rejected(Throwable failure) {
@@ -398,10 +407,10 @@ final class ConnectionWorkers implements AutoCloseable {
 	}
 
 	private record Call<T>(Urgency urgency, long number, Work<T> work, CommandDeadline deadline,
-			CompletableFuture<T> response, boolean retried) {
+			CompletableFuture<T> response, boolean background, boolean retried) {
 
 		private Call<T> retry() {
-			return new Call<>(this.urgency, this.number, this.work, this.deadline, this.response,
+			return new Call<>(this.urgency, this.number, this.work, this.deadline, this.response, this.background,
 					/* retried= */ true);
 		}
 
@@ -422,6 +431,8 @@ final class ConnectionWorkers implements AutoCloseable {
 		private volatile boolean retired;
 
 		private long usedAt = ConnectionWorkers.this.ticker.nanos();
+
+		private @Nullable Throwable failure;
 
 		Worker(Opened opened) {
 			this.opened = opened;
@@ -466,6 +477,17 @@ final class ConnectionWorkers implements AutoCloseable {
 			}
 		}
 
+		private String reasonToEnd(boolean usable) {
+			if (this.failure != null) {
+				return "a call has failed: " + SqlProblem.text(this.failure);
+			}
+			if (!usable && !ConnectionWorkers.this.sessions.isObsolete(this.opened)) {
+				return "it or another connection has failed its validation";
+			}
+			return ConnectionWorkers.this.closed ? "the store is closed"
+					: ConnectionWorkers.this.sessions.expiry(this.opened).orElse("the store is asleep or suspended");
+		}
+
 		private boolean isUsable(long rested) {
 			long start = ConnectionWorkers.this.ticker.nanos();
 			if (this.usedAt - ConnectionWorkers.this.brokenAt < 0
@@ -492,6 +514,7 @@ final class ConnectionWorkers implements AutoCloseable {
 			// Even after an Error, the caller must not be left waiting.
 			catch (Throwable ex) {
 				ConnectionWorkers.this.failedAt = ConnectionWorkers.this.ticker.nanos();
+				this.failure = ex;
 				boolean stale = SqlProblem.of(ex).isCuredByReconnecting();
 				if (!next.retried && (stale || isRepeatable(next, ex, ConnectionWorkers.this.failedAt - start))) {
 					if (stale) {

@@ -121,17 +121,18 @@ final class Housekeeping {
 		}
 		// Read here, so that a worker that retries does not go on to the next range.
 		String after = this.place;
-		this.workers.call(Urgency.ATTEMPT, (connection) -> purgeRange(connection, after)).whenComplete((more, ex) -> {
-			if (ex != null && this.failures.incrementAndGet() == FAILURES_BEFORE_WARNING) {
-				logger.warn("Rows of unused locks cannot be deleted. The table grows until a retry succeeds", ex);
-			}
-			if (ex == null && more) {
-				this.timeline.after(PAUSE.toNanos(), () -> continueScan(scan));
-			}
-			else {
-				scan.complete(true);
-			}
-		});
+		this.workers.callInBackground(Urgency.ATTEMPT, (connection) -> purgeRange(connection, after))
+			.whenComplete((more, ex) -> {
+				if (ex != null && this.failures.incrementAndGet() == FAILURES_BEFORE_WARNING) {
+					logger.warn("Rows of unused locks cannot be deleted. The table grows until a retry succeeds", ex);
+				}
+				if (ex == null && more) {
+					this.timeline.after(PAUSE.toNanos(), () -> continueScan(scan));
+				}
+				else {
+					scan.complete(true);
+				}
+			});
 	}
 
 	/** Returns whether the next range should follow immediately. */

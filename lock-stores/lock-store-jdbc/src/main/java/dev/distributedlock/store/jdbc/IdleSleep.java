@@ -27,8 +27,8 @@ import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether the store keeps connections: it does not while it is unused or
- * suspended. Thread-safe.
+ * Decides whether the store keeps connections: it does not while it is suspended, or
+ * while it is unused and the application's pool is empty. Thread-safe.
  */
 final class IdleSleep implements StoreSleep {
 
@@ -38,6 +38,9 @@ final class IdleSleep implements StoreSleep {
 	 *
 	 * The store falls asleep only if its last login has succeeded. It thus keeps a connection
 	 * that it could not replace, and only the first callers of an outage wait for a wake-up.
+	 *
+	 * A pool with connections keeps the database awake, and survives rejected logins. Sleeping
+	 * beside it would save nothing, and fail locks while the application's queries work.
 	 */
 
 	/** The number of checks within the idle timeout. */
@@ -74,9 +77,29 @@ final class IdleSleep implements StoreSleep {
 
 	void start(Duration idleTimeout) {
 		this.timeline.every(idleTimeout.toNanos() / CHECKS, this::check);
+		this.timeline.every(SessionSource.CHECK_NANOS, () -> {
+			if (this.asleep && !this.sessions.isPoolEmpty()) {
+				followPool();
+			}
+		});
 	}
 
-	private synchronized void check() {
+	/** Wakes up without a use, and so sleeps again as soon as the pool is empty. */
+	private synchronized void followPool() {
+		if (this.asleep && !this.suspended) {
+			wakeUp();
+			this.unused = CHECKS;
+		}
+	}
+
+	/** Looks at the pool outside the monitor, for which callers may be waiting. */
+	private void check() {
+		if (this.unused < CHECKS || this.sessions.isPoolEmpty()) {
+			countUnused();
+		}
+	}
+
+	private synchronized void countUnused() {
 		if (this.asleep || this.suspended || !this.awake.isDone()) {
 			return;
 		}
@@ -143,7 +166,7 @@ final class IdleSleep implements StoreSleep {
 	}
 
 	private CompletionStage<Boolean> connect() {
-		return CommandDeadline.NONE.applyTo(() -> this.workers.call(Urgency.LOOKUP, (connection) -> true));
+		return CommandDeadline.NONE.applyTo(() -> this.workers.callInBackground(Urgency.LOOKUP, (connection) -> true));
 	}
 
 	/** Keeps no connection until {@link #resume}, and waits briefly for them to close. */

@@ -183,7 +183,7 @@ final class PostgresChannel implements AutoCloseable {
 					+ "arrive: the store polls for grants instead. Set 'distributed-lock.jdbc.notifications' to 'false', "
 					+ "so that none are sent");
 			this.closed = true;
-			own.close(/* usable= */ true);
+			opened.close(/* usable= */ true, "notifications do not pass a pooler");
 			return null;
 		}
 		boolean listening = false;
@@ -195,7 +195,7 @@ final class PostgresChannel implements AutoCloseable {
 		}
 		finally {
 			if (!listening) {
-				own.close(/* usable= */ false);
+				opened.close(/* usable= */ false, "it cannot listen for notifications");
 			}
 		}
 	}
@@ -220,8 +220,16 @@ final class PostgresChannel implements AutoCloseable {
 		}
 		finally {
 			this.session = null;
-			own.close(usable);
+			opened.close(usable, usable ? reasonToEnd(opened) : "it has failed while listening for notifications");
 		}
+	}
+
+	private String reasonToEnd(Opened opened) {
+		if (this.closed) {
+			return "the store is closed";
+		}
+		return this.suspended ? "the store is asleep or suspended"
+				: this.sessions.expiry(opened).orElse("locks need it more urgently than notifications");
 	}
 
 	private void receive(Opened opened, PGConnection messages, Successor successor) throws SQLException {
@@ -348,7 +356,7 @@ final class PostgresChannel implements AutoCloseable {
 		public void close() {
 			Object ignored = this.opened.thenAccept((unused) -> {
 				if (unused != null) {
-					unused.session().close(/* usable= */ false);
+					unused.close(/* usable= */ false, "it is no longer needed");
 				}
 			});
 		}

@@ -63,6 +63,8 @@ final class SessionSource {
 
 	private final AtomicBoolean hasBorrowed = new AtomicBoolean();
 
+	private final AtomicLong numbers = new AtomicLong();
+
 	private final DataSource dataSource;
 
 	private final Duration responseTimeout;
@@ -123,6 +125,11 @@ final class SessionSource {
 		return (this.dataSource instanceof ChangingSettings own) ? own.idleTimeout() : Optional.empty();
 	}
 
+	/** May call the application's beans. */
+	boolean isPoolEmpty() {
+		return this.dataSource instanceof ChangingSettings own && own.isPoolEmpty();
+	}
+
 	void expectWakeUp() {
 		if (this.dataSource instanceof ChangingSettings own) {
 			own.expectWakeUp();
@@ -131,7 +138,7 @@ final class SessionSource {
 
 	/**
 	 * Opens a connection, or borrows one if the database has reached its limit.
-	 * @param needed whether the store has no other connection
+	 * @param needed whether locks need it, because the store has no other connection
 	 */
 	Opened openOrBorrow(BooleanSupplier needed) throws SQLException {
 		try {
@@ -162,7 +169,7 @@ final class SessionSource {
 			try {
 				Opened opened = open(pool);
 				if (!result.complete(Optional.of(opened))) {
-					opened.session().close(/* usable= */ true);
+					opened.close(/* usable= */ true, "it is no longer needed");
 				}
 			}
 			catch (SQLException | RuntimeException ex) {
@@ -184,8 +191,15 @@ final class SessionSource {
 		Opened opened = null;
 		try {
 			session = Session.open(source, this.responseTimeout);
-			opened = new Opened(session, now, used, reached(session.server(), before));
+			opened = new Opened(this.numbers.incrementAndGet(), session, now, used, reached(session.server(), before));
+			logger.debug("Opened connection {} {}", opened.number(),
+					(source instanceof ChangingSettings) ? "to " + address : "from the data source");
 			return opened;
+		}
+		catch (SQLException ex) {
+			// The message of a driver may contain the URL with its password.
+			logger.debug("Could not open a connection: {} ({})", ex.getClass().getSimpleName(), ex.getSQLState());
+			throw ex;
 		}
 		finally {
 			tried(address, opened != null);
@@ -248,8 +262,19 @@ final class SessionSource {
 
 	/** Returns whether a connection should be replaced. */
 	boolean isExpired(Opened opened) {
-		return isObsolete(opened) || this.ticker.nanos() - opened.at() >= LIFETIME.toNanos()
-				|| !opened.settings().equals(this.settings);
+		return expiry(opened).isPresent();
+	}
+
+	/** Returns why a connection should be replaced, if it should. */
+	Optional<String> expiry(Opened opened) {
+		if (isObsolete(opened)) {
+			return Optional.of("another connection has reached a different server, or was rejected");
+		}
+		if (!opened.settings().equals(this.settings)) {
+			return Optional.of("the settings of the data source have changed");
+		}
+		return (this.ticker.nanos() - opened.at() >= LIFETIME.toNanos()) ? Optional.of("it has reached its lifetime")
+				: Optional.empty();
 	}
 
 	/** Returns whether a connection must not be used for locks any more. */
@@ -258,7 +283,12 @@ final class SessionSource {
 	}
 
 	/** A connection, and when and how it was opened. */
-	record Opened(Session session, long at, Object settings, int generation) {
+	record Opened(long number, Session session, long at, Object settings, int generation) {
+
+		void close(boolean usable, String reason) {
+			this.session.close(usable);
+			logger.debug("Closed connection {}, because {}", this.number, reason);
+		}
 
 	}
 

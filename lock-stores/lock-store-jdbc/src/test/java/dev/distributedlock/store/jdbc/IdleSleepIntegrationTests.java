@@ -250,6 +250,11 @@ class IdleSleepIntegrationTests {
 		}
 
 		@Override
+		public boolean isPoolEmpty() {
+			return true;
+		}
+
+		@Override
 		public void expectWakeUp() {
 		}
 

@@ -17,6 +17,7 @@ package dev.distributedlock.store.jdbc.autoconfigure;
 
 import java.time.Duration;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -31,8 +32,8 @@ import dev.distributedlock.store.jdbc.JdbcLockStore;
 import dev.distributedlock.store.jdbc.JdbcLockStoreOptions;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -73,9 +74,11 @@ public final class JdbcLockStoreAutoConfiguration {
 
 	@Bean("dev.distributedlock.dataSource")
 	@Lazy
-	LockDataSource distributedLockDataSource(ObjectProvider<DataSource> dataSources, ListableBeanFactory beans,
-			ObjectProvider<DataSourcePoolMetadataProvider> pools, JdbcLockStoreProperties jdbcProperties,
-			Environment environment) {
+	LockDataSource distributedLockDataSource(ObjectProvider<DataSource> dataSources,
+			ConfigurableListableBeanFactory beans, ObjectProvider<DataSourcePoolMetadataProvider> providers,
+			JdbcLockStoreProperties jdbcProperties, Environment environment) {
+		DataSourcePoolMetadataProvider pools = new CompositeDataSourcePoolMetadataProvider(
+				providers.orderedStream().toList());
 		String url = jdbcProperties.url();
 		if (StringUtils.hasText(url)) {
 			if (!url.startsWith("jdbc:")) {
@@ -84,14 +87,23 @@ public final class JdbcLockStoreAutoConfiguration {
 			// The property is read, because this store must not depend on a DataSource
 			// bean.
 			boolean sleeps = "0".equals(environment.getProperty("spring.datasource.hikari.minimum-idle"));
-			return LockDataSource.at(url, jdbcProperties.username(), jdbcProperties.password(), sleeps);
+			return LockDataSource.at(url, jdbcProperties.username(), jdbcProperties.password(),
+					sleeps ? () -> !hasConnectedPool(beans, pools) : null);
 		}
 		if (StringUtils.hasText(jdbcProperties.username()) || StringUtils.hasText(jdbcProperties.password())) {
 			throw JdbcDiagnosis.credentialsWithoutUrl();
 		}
 		return LockDataSource.of(ApplicationDataSource.of(dataSources, beans, jdbcProperties),
-				jdbcProperties.connections(),
-				new CompositeDataSourcePoolMetadataProvider(pools.orderedStream().toList()));
+				jdbcProperties.connections(), pools);
+	}
+
+	/** Looks only at the beans that exist already. */
+	private static boolean hasConnectedPool(ConfigurableListableBeanFactory beans,
+			DataSourcePoolMetadataProvider pools) {
+		return Stream.of(beans.getSingletonNames())
+			.filter(beans::containsSingleton)
+			.anyMatch((name) -> beans.getSingleton(name) instanceof DataSource source
+					&& PoolState.of(source, pools) == PoolState.CONNECTED);
 	}
 
 	private static JdbcLockStoreOptions options(DistributedLockProperties properties,

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -123,11 +124,9 @@ final class LockDataSource {
 		Integer size = (pool != null) ? pool.getMax() : null;
 		int third = ((size != null && size > 0) ? size : UNKNOWN_SIZE) / 3;
 		if (opener != null && connections == Connections.OWN) {
-			// If the pool keeps the database awake, reconnecting would be a needless
-			// risk.
-			boolean sleeps = pool == null || Objects.requireNonNullElse(pool.getMin(), 0) == 0;
+			BooleanSupplier poolEmpty = () -> PoolState.of(target(application), pools) == PoolState.EMPTY;
 			Own own = new Own(opener, () -> currentOpener(target(application)), (third > 0) ? application : null,
-					sleeps);
+					PoolState.canBecomeEmpty(target, pools) ? poolEmpty : null);
 			return new LockDataSource(own, opener.url(), Integer.MAX_VALUE, application);
 		}
 		int max = Math.max(1, third);
@@ -139,12 +138,16 @@ final class LockDataSource {
 				(opener != null) ? opener.url() : null, max, application);
 	}
 
-	/** Returns the connections to a database that is configured for locks. */
-	static LockDataSource at(String url, @Nullable String username, @Nullable String password, boolean sleeps) {
+	/**
+	 * Returns the connections to a database that is configured for locks.
+	 * @param poolEmpty when the store may sleep, or {@code null} if it never does
+	 */
+	static LockDataSource at(String url, @Nullable String username, @Nullable String password,
+			@Nullable BooleanSupplier poolEmpty) {
 		Address address = new Address(url, username, password);
 		return new LockDataSource(
-				new Own(address, () -> Optional.of(address), /* application= */ null, sleeps), url, Integer.MAX_VALUE,
-				/* application= */ null);
+				new Own(address, () -> Optional.of(address), /* application= */ null, poolEmpty), url,
+				Integer.MAX_VALUE, /* application= */ null);
 	}
 
 	private static DataSource target(DataSource application) {
@@ -229,7 +232,8 @@ final class LockDataSource {
 
 		private final @Nullable DataSource application;
 
-		private final boolean sleeps;
+		/** Absent if the store never sleeps. */
+		private final @Nullable BooleanSupplier poolEmpty;
 
 		private final AtomicBoolean waking = new AtomicBoolean();
 
@@ -239,8 +243,9 @@ final class LockDataSource {
 
 		private volatile boolean awake;
 
-		Own(Opener opener, Supplier<Optional<Opener>> lookup, @Nullable DataSource application, boolean sleeps) {
-			this.sleeps = sleeps;
+		Own(Opener opener, Supplier<Optional<Opener>> lookup, @Nullable DataSource application,
+				@Nullable BooleanSupplier poolEmpty) {
+			this.poolEmpty = poolEmpty;
 			this.application = application;
 			this.opener = opener;
 			this.lookup = lookup;
@@ -272,7 +277,12 @@ final class LockDataSource {
 
 		@Override
 		public Optional<Duration> idleTimeout() {
-			return this.sleeps ? Optional.of(IDLE_TIMEOUT) : Optional.empty();
+			return (this.poolEmpty != null) ? Optional.of(IDLE_TIMEOUT) : Optional.empty();
+		}
+
+		@Override
+		public boolean isPoolEmpty() {
+			return this.poolEmpty != null && this.poolEmpty.getAsBoolean();
 		}
 
 		@Override

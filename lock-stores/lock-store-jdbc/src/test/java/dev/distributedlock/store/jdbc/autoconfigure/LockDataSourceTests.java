@@ -25,6 +25,7 @@ import java.util.Properties;
 
 import javax.sql.DataSource;
 
+import com.alibaba.druid.pool.DruidDataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.distributedlock.store.jdbc.ChangingSettings;
 import dev.distributedlock.store.jdbc.autoconfigure.JdbcLockStoreProperties.Connections;
@@ -32,8 +33,11 @@ import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.boot.jdbc.metadata.HikariDataSourcePoolMetadata;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -90,6 +94,33 @@ class LockDataSourceTests {
 			assertThat(((ChangingSettings) locks(application, Connections.OWN).source()).idleTimeout()).isPresent();
 			assertThat(locks(application, Connections.APPLICATION).source()).isNotInstanceOf(ChangingSettings.class);
 		}
+	}
+
+	@Test
+	void storeSleepsWithoutAPoolButNotBesideOneThatCannotBeRead() {
+		SimpleDriverDataSource unpooled = new SimpleDriverDataSource(new RecordingDriver(), "jdbc:postgresql://db/shop",
+				"shop", "");
+		assertThat(((ChangingSettings) locks(unpooled, Connections.OWN).source()).isPoolEmpty()).isTrue();
+		try (DruidDataSource druid = new DruidDataSource()) {
+			druid.setUrl("jdbc:postgresql://db/shop");
+			druid.setPassword("secret");
+			assertThat(((ChangingSettings) locks(druid, Connections.OWN).source()).idleTimeout()).isEmpty();
+		}
+	}
+
+	@Test
+	void storeWithItsOwnUrlAlsoFollowsThePool() {
+		new ApplicationContextRunner()
+			.withConfiguration(
+					AutoConfigurations.of(DataSourceAutoConfiguration.class, JdbcLockStoreAutoConfiguration.class))
+			.withPropertyValues("distributed-lock.store=jdbc", "distributed-lock.jdbc.url=jdbc:postgresql://db/shop",
+					"spring.datasource.url=jdbc:h2:mem:", "spring.datasource.hikari.minimum-idle=0")
+			.run((context) -> {
+				ChangingSettings locks = (ChangingSettings) context.getBean(LockDataSource.class).source();
+				assertThat(locks.isPoolEmpty()).isTrue();
+				context.getBean(DataSource.class).getConnection().close();
+				assertThat(locks.isPoolEmpty()).isFalse();
+			});
 	}
 
 	@Test

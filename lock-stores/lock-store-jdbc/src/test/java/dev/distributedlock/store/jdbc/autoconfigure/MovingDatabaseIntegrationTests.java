@@ -36,6 +36,7 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
+import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.store.jdbc.JdbcLockStore;
 import dev.distributedlock.store.jdbc.JdbcLockStoreOptions;
 import dev.distributedlock.testsupport.DatabaseServer;
@@ -44,10 +45,15 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import org.springframework.boot.jdbc.DataSourceUnwrapper;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -192,6 +198,105 @@ class MovingDatabaseIntegrationTests {
 				.isEmpty());
 	}
 
+	@Test
+	void sleepingStoreWakesUpOnTheServerToWhichTheNameLeads() {
+		DatabaseServer second = secondServer();
+		String user = user(this.first, second);
+		TcpProxy name = closing(new TcpProxy(port(this.first)));
+		LockRegistry locks = asleep(pool(through(name), user), user);
+		name.leadTo(port(second));
+		assertExcludes(locks, second);
+	}
+
+	@Test
+	void sleepingStoreWakesUpWithTheNewCredentials() {
+		String former = user(this.first);
+		HikariDataSource pool = pool(this.first.url(), former);
+		LockRegistry locks = asleep(pool, former);
+		pool.getHikariConfigMXBean().setUsername(user(this.first));
+		admin(this.first).execute(this.product.rejectLogins.formatted(former));
+		assertExcludes(locks, this.first);
+	}
+
+	@Test
+	void sleepingStoreWakesUpWithThePoolThatHasReplacedAnother() {
+		DatabaseServer second = secondServer();
+		String former = user(this.first);
+		DelegatingDataSource bean = new DelegatingDataSource(pool(this.first.url(), former));
+		LockRegistry locks = asleep(bean, former);
+		bean.setTargetDataSource(pool(second.url(), user(second)));
+		assertExcludes(locks, second);
+	}
+
+	/** A lock that uses the pool, as ShedLock does, would work in these situations. */
+	@Test
+	void storeIsConnectedWhileThePoolIsAndSurvivesRejectedLoginsLikeIt() {
+		String user = user(this.first);
+		HikariDataSource pool = pool(this.first.url(), user);
+		LockRegistry locks = asleep(pool, user);
+		for (boolean last : List.of(false, true)) {
+			new JdbcTemplate(pool).execute("select 1");
+			Awaitility.await("the store stays connected")
+				.during(Duration.ofSeconds(1))
+				.atMost(Duration.ofSeconds(15))
+				.until(() -> sessions(this.first, user).size() > pool.getHikariPoolMXBean().getTotalConnections());
+			if (!last) {
+				pool.getHikariPoolMXBean().softEvictConnections();
+				awaitNoSession(user);
+			}
+		}
+		admin(this.first).execute(this.product.rejectLogins.formatted(user));
+		new JdbcTemplate(pool).execute("select 1");
+		assertExcludes(locks, this.first);
+	}
+
+	@Test
+	void storeThatFollowsThePoolDoesNotTakeItsOnlyConnection() {
+		String user = user(this.first);
+		HikariDataSource pool = pool(this.first.url(), user);
+		asleep(pool, user);
+		admin(this.first).execute(this.product.allowOneConnection.formatted(user));
+		new JdbcTemplate(pool).execute("select 1");
+		Awaitility.await()
+			.during(Duration.ofSeconds(3))
+			.until(() -> pool.getHikariPoolMXBean().getIdleConnections() == 1);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void logSaysWhyConnectionsAreClosed(CapturedOutput output) {
+		LoggingSystem logging = LoggingSystem.get(getClass().getClassLoader());
+		logging.setLogLevel(JdbcLockStore.class.getPackageName(), LogLevel.DEBUG);
+		closing(() -> logging.setLogLevel(JdbcLockStore.class.getPackageName(), null));
+		String user = user(this.first);
+		HikariDataSource pool = pool(this.first.url(), user);
+		LockRegistry locks = asleep(pool, user);
+		new JdbcTemplate(pool).execute("select 1");
+		locks.acquire(ONCE).close();
+		sessions(this.first, user).forEach((id) -> admin(this.first).execute(this.product.kill.formatted(id)));
+		locks.acquire(ONCE).close();
+		pool.getHikariConfigMXBean().setUsername(user(this.first));
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(15))
+			.untilAsserted(
+					() -> assertThat(output).contains("Opened connection 1 to jdbc:", "because the store is asleep",
+							"has failed", "because the settings of the data source have changed"));
+	}
+
+	private LockRegistry asleep(DataSource dataSource, String user) {
+		LockRegistry locks = closing(
+				DefaultLockRegistry.builder(closing(ShortIdleTimeout.store(dataSource, this.table))).build());
+		locks.acquire(ONCE).close();
+		awaitNoSession(user);
+		return locks;
+	}
+
+	private void awaitNoSession(String user) {
+		Awaitility.await("the store sleeps")
+			.atMost(Duration.ofSeconds(30))
+			.until(() -> sessions(this.first, user).isEmpty());
+	}
+
 	private static void burst(LockRegistry locks, Callable<Boolean> until) {
 		Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
 			IntStream.range(0, 50)
@@ -291,10 +396,10 @@ class MovingDatabaseIntegrationTests {
 
 		POSTGRESQL(DatabaseServer.POSTGRESQL,
 				"select pid from pg_stat_activity where usename = ? order by backend_start",
-				"select pg_terminate_backend(%s)"),
+				"select pg_terminate_backend(%s)", "alter user %s nologin", "alter user %s connection limit 1"),
 
 		MYSQL(DatabaseServer.MYSQL, "select id from information_schema.processlist where user = ? order by id",
-				"kill %s");
+				"kill %s", "alter user %s identified by 'changed'", "alter user %s with max_user_connections 1");
 
 		private final DatabaseServer server;
 
@@ -302,10 +407,16 @@ class MovingDatabaseIntegrationTests {
 
 		private final String kill;
 
-		Product(DatabaseServer server, String sessions, String kill) {
+		private final String rejectLogins;
+
+		private final String allowOneConnection;
+
+		Product(DatabaseServer server, String sessions, String kill, String rejectLogins, String allowOneConnection) {
 			this.server = server;
 			this.sessions = sessions;
 			this.kill = kill;
+			this.rejectLogins = rejectLogins;
+			this.allowOneConnection = allowOneConnection;
 		}
 
 	}
