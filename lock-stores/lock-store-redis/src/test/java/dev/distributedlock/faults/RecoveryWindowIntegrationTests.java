@@ -18,29 +18,43 @@ package dev.distributedlock.faults;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
+import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.redis.RecoveryOutcome;
 import dev.distributedlock.testsupport.RedisServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * A server that lacks locks and grants others before its recovery begins: its snapshot
  * contains the gate, or a starting instance has reached it first.
  */
 @Tag("proof")
+@ExtendWith(OutputCaptureExtension.class)
 class RecoveryWindowIntegrationTests {
+
+	private static final Duration MINIMUM_HOLD = Duration.ofMinutes(4);
 
 	@RegisterExtension
 	final Deployment deployment = new Deployment();
@@ -79,6 +93,104 @@ class RecoveryWindowIntegrationTests {
 		taken.close();
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "redisson", "lettuce" })
+	void lossWithinAMinimumHoldTimeIsLoggedButNotThrown(String client, CapturedOutput output) {
+		RedisServer server = this.deployment.server();
+		Application holder = this.deployment.application(server, "redis.client=" + client);
+		Application rival = this.deployment.application(server, "redis.client=" + client);
+		saveForWindow(server);
+		hold(holder, Deployment.patient("finished").holdAtLeast(MINIMUM_HOLD)).close();
+		LockLease running = hold(holder, Deployment.patient("running").holdAtLeast(MINIMUM_HOLD));
+		LockLease extended = hold(holder, Deployment.patient("extended").holdAtLeast(MINIMUM_HOLD));
+		LockLease plain = hold(holder, Deployment.patient("plain"));
+		openWindow(server, holder, rival);
+		List.of("finished", "running", "extended", "plain")
+			.forEach((key) -> rival.locks().acquire(Deployment.patient(key)).close());
+		closeWindow(holder, rival);
+
+		Deployment.await().until(() -> output.getOut().contains("could not reclaim 4 locks"));
+		assertThat(holder.recoveries(RecoveryOutcome.MISSED)).isOne();
+		assertThatNoException().isThrownBy(running::close);
+		assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> extended.extend(Duration.ofSeconds(30)));
+		// This is also what the check before a commit sees.
+		assertThat(plain.isValid()).isTrue();
+		assertThatExceptionOfType(LockLostException.class).isThrownBy(plain::close);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "redisson", "lettuce" })
+	void minimumHoldTimeOfACallThatEndsInTheWindowIsReclaimed(String client) {
+		RedisServer server = this.deployment.server();
+		Application holder = this.deployment.application(server, "redis.client=" + client);
+		saveForWindow(server);
+		LockLease lease = hold(holder, Deployment.patient("kept").holdAtLeast(MINIMUM_HOLD));
+		openWindow(server, holder);
+		holder.locks().acquire(Deployment.patient("other")).close();
+		lease.close();
+		// Closing does not wait for the command that shortens the lease.
+		IntStream.range(0, 20).forEach((i) -> holder.locks().acquire(Deployment.patient("other")).close());
+		closeWindow(holder);
+
+		Deployment.await().until(() -> holder.recoveries(RecoveryOutcome.COMPLETE) == 1);
+		assertThat(this.deployment.application(server).locks().tryAcquire(Deployment.once("kept"))).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "redisson", "lettuce" })
+	void unconfirmedReleaseAndAnotherCrashHideASecondHolder(String client) {
+		RedisServer server = this.deployment.server();
+		Application holder = this.deployment.application(server, "redis.client=" + client);
+		Application rival = this.deployment.application(server, "redis.client=" + client);
+		saveForWindow(server);
+		LockLease unconfirmed = hold(holder, Deployment.patient(1));
+		LockLease reclaimed = hold(holder, Deployment.patient(2));
+		openWindow(server, holder, rival);
+		List.of(1, 2).forEach((key) -> rival.locks().acquire(Deployment.patient(key)).close());
+		server.kill();
+		assertThatNoException().isThrownBy(unconfirmed::close);
+		server.launch();
+		closeWindow(holder, rival);
+
+		Deployment.await().until(() -> holder.recoveries(RecoveryOutcome.COMPLETE) == 1);
+		assertThatNoException().isThrownBy(reclaimed::close);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "redisson,true", "lettuce,true", "redisson,false", "lettuce,false" })
+	void lateResponseToARenewalOrARepeatedAttemptDoesNotHideASecondHolder(String client, boolean renewal) {
+		RedisServer old = this.deployment.server();
+		RedisServer next = this.deployment.server();
+		Application rival = this.deployment.application(next);
+		Application holder = this.deployment.application(old, "redis.client=" + client, "command-timeout=40s");
+		LockStore store = holder.store();
+		LockKey key = LockKey.of("orders", 1);
+		AcquireCommand command = new AcquireCommand(key, "first", "shop", Duration.ofMinutes(5), false);
+		Supplier<CompletionStage<?>> prolong = () -> renewal
+				? store.renew(key, "first", LockStore.ANY_GRANT, command.lease()) : store.acquire(command);
+		store.acquire(command).toCompletableFuture().join();
+		// Loads the script.
+		prolong.get().toCompletableFuture().join();
+		holder.proxy.holdReplies();
+		CompletionStage<?> late = prolong.get();
+		rival.locks().acquire(Deployment.patient(1)).close();
+		// The holder's estimate of the server's time is early by the latency of a
+		// heartbeat.
+		next.send("SET", "latency", "1", "PX", "300");
+		Deployment.await().until(() -> next.send("GET", "latency") == null);
+		holder.proxy.pass();
+		late.toCompletableFuture().join();
+		rival.context.close();
+		// With an expired gate, the server looks like an old copy that has granted
+		// nothing.
+		next.send("DEL", "lock:{b00}:gate");
+		holder.moveTo(next.port());
+
+		Deployment.await()
+			.until(() -> holder.recoveries(RecoveryOutcome.MISSED) + holder.recoveries(RecoveryOutcome.COMPLETE) == 1);
+		assertThat(store.release(key, "first").toCompletableFuture().join()).isFalse();
+	}
+
 	@Test
 	void oneLockOfAStartingInstanceCastsNoDoubtOnOthers() {
 		RedisServer server = this.deployment.server();
@@ -113,6 +225,21 @@ class RecoveryWindowIntegrationTests {
 		holder.moveTo(next.port());
 		Deployment.await().until(() -> holder.recoveries(RecoveryOutcome.MISSED) == 1);
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(lease::close);
+	}
+
+	@Test
+	void laterRenewalOnTheOldMasterHidesASecondHolderOnceTheNewGateHasExpired() {
+		RedisServer next = this.deployment.server();
+		Application holder = this.deployment.application(this.deployment.server());
+		LockLease lease = hold(holder, Deployment.patient(1));
+		Application rival = this.deployment.application(next);
+		rival.locks().acquire(Deployment.patient(1)).close();
+		rival.context.close();
+		Deployment.await().until(() -> next.send("GET", "lock:{b00}:gate") == null);
+		lease.extend(Duration.ofMinutes(6));
+		holder.moveTo(next.port());
+		Deployment.await().until(() -> holder.recoveries(RecoveryOutcome.COMPLETE) == 1);
+		assertThatNoException().isThrownBy(lease::close);
 	}
 
 	@Test
@@ -209,6 +336,27 @@ class RecoveryWindowIntegrationTests {
 		next.send("REPLICAOF", old.host(), Integer.toString(old.port()));
 		Deployment.await().until(() -> next.send("GET", "lock:{b00}:gate") != null);
 		next.send("REPLICAOF", "NO", "ONE");
+	}
+
+	/** Saves a snapshot that has the gate and lacks the latest heartbeats. */
+	private static void saveForWindow(RedisServer server) {
+		server.send("SET", "lock:{b00}:broken", "not a roster");
+		saveWithGate(server);
+		Deployment.awaitHeartbeats(server);
+	}
+
+	/** Restarts the server, and fails all heartbeats so that no recovery begins. */
+	private static void openWindow(RedisServer server, Application... instances) {
+		for (Application instance : instances) {
+			instance.proxy.rewrite((request) -> request.replace("}:roster", "}:broken"));
+		}
+		Deployment.restart(server);
+	}
+
+	private static void closeWindow(Application... instances) {
+		for (Application instance : instances) {
+			instance.proxy.rewrite(UnaryOperator.identity());
+		}
 	}
 
 	/** The gate must outlive the start of an application on a busy machine. */

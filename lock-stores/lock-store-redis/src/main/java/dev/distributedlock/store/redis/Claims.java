@@ -55,14 +55,14 @@ final class Claims {
 		}
 	}
 
-	void attempted(AcquireCommand command, AcquireResult result, long now) {
+	void attempted(AcquireCommand command, AcquireResult result, long sentAt, long now) {
 		if (result instanceof Acquired tokens) {
 			Claim claim = this.owners.get(command.owner());
 			if (claim == null) {
 				claim = new Claim(command, now);
 				this.owners.put(command.owner(), claim);
 			}
-			claim.hold(tokens, command.lease(), now);
+			claim.hold(tokens, command.lease(), sentAt | 1, now);
 		}
 	}
 
@@ -73,28 +73,31 @@ final class Claims {
 	boolean granted(Grant grant, long now) {
 		Claim claim = this.owners.get(grant.owner());
 		if (claim != null && !claim.knewEarlierMaster) {
-			claim.hold(grant.acquired(), grant.lease(), now);
+			// A message for a known grant is no renewal.
+			claim.hold(grant.acquired(), grant.lease(), claim.renewedAt, now);
 		}
 		// The engine releases a grant to an unknown owner.
 		return claim == null || !claim.knewEarlierMaster;
 	}
 
-	void renewed(RenewCommand command, boolean held, long now) {
+	void renewed(RenewCommand command, boolean held, long sentAt, long now) {
 		Claim claim = this.owners.get(command.owner());
 		if (!held) {
 			ended(command.owner(), command.token());
 		}
 		else if (claim != null && claim.tokens != null) {
-			claim.hold(claim.tokens, command.lease(), now);
+			claim.hold(claim.tokens, command.lease(), sentAt | 1, now);
 		}
 	}
 
-	void shortened(String owner, boolean held, long until) {
+	/**
+	 * Records the end of a minimum hold time, even if the server lacks the grant. It may
+	 * have started from a snapshot, and the holder has finished, so only the reclaim can
+	 * restore the lock or report its loss.
+	 */
+	void shortened(String owner, long until) {
 		Claim claim = this.owners.get(owner);
-		if (!held) {
-			ended(owner, LockStore.ANY_GRANT);
-		}
-		else if (claim != null && until - claim.until < 0) {
+		if (claim != null && until - claim.until < 0) {
 			claim.until = until;
 		}
 	}
@@ -190,7 +193,8 @@ final class Claims {
 	 * @param command the attempt that received it
 	 * @param tokens its tokens
 	 * @param until the clock reading at which its lease has ended
-	 * @param renewedAt the clock reading of its last renewal, 0 without one
+	 * @param renewedAt the clock reading before its last renewal was sent, 0 without one.
+	 * The response may arrive after another server has granted the lock again.
 	 * @param lost whether someone else may have had the lock
 	 */
 	record Held(AcquireCommand command, Acquired tokens, long until, long renewedAt, boolean lost) {
@@ -218,13 +222,13 @@ final class Claims {
 			this.until = now;
 		}
 
-		void hold(Acquired granted, Duration lease, long now) {
+		void hold(Acquired granted, Duration lease, long confirmedAt, long now) {
 			if (this.tokens == null || this.tokens.token() <= granted.token()) {
 				boolean renewed = this.tokens != null && this.tokens.token() == granted.token();
 				long end = now + lease.toNanos();
 				this.until = (end - this.until > 0) ? end : this.until;
 				this.tokens = granted;
-				this.renewedAt = renewed ? now | 1 : 0;
+				this.renewedAt = renewed ? confirmedAt : 0;
 				this.lost &= renewed;
 				this.releasing &= renewed;
 			}

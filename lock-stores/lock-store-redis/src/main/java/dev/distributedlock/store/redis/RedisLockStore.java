@@ -125,8 +125,10 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 	@Override
 	public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
 		watchMaster();
-		return (command.maxHolders() == 1 && command.tokenFloor() == 0) ? take(command) : attempt("", command,
-				RedisLockStore::result, (claims, result, now) -> claims.attempted(command, result, now));
+		long sentAt = this.recovery.now();
+		Recorder<AcquireResult> recorder = (claims, result, now) -> claims.attempted(command, result, sentAt, now);
+		return (command.maxHolders() == 1 && command.tokenFloor() == 0) ? take(command, recorder)
+				: attempt("", command, RedisLockStore::result, recorder);
 	}
 
 	/**
@@ -145,7 +147,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		}
 	}
 
-	private CompletionStage<AcquireResult> take(AcquireCommand command) {
+	private CompletionStage<AcquireResult> take(AcquireCommand command, Recorder<AcquireResult> recorder) {
 		String channel = channel(command);
 		String[] arguments = { command.owner(), millis(command.lease()), Integer.toString(command.tokens()),
 				mark(command), channel + '\n' + countsListeners() + '\n' + command.key().value() };
@@ -157,7 +159,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 					.send(new ScriptCall(LockScript.TAKE, names, arguments, notingDenial(command, channel, response))),
 				(reply) -> (reply.size() == 1 && reply.get(0) instanceof Long token)
 						? new AcquireResult.Acquired(token, token + command.tokens() - 1) : result(reply),
-				(claims, result, now) -> claims.attempted(command, result, now))
+				recorder)
 			.send();
 	}
 
@@ -174,10 +176,11 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 	@Override
 	public CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
 		Release release = new Release(next.key(), previous, token);
+		long sentAt = this.recovery.now();
 		return release.watch(attempt(grant(previous, token), next,
 				(reply) -> new Exchange(release.acknowledged(reply.get(1)), result(reply)), (claims, exchange, now) -> {
 					claims.ended(previous, token);
-					claims.attempted(next, exchange.next(), now);
+					claims.attempted(next, exchange.next(), sentAt, now);
 				}));
 	}
 
@@ -264,7 +267,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 				(response) -> this.recovery
 					.send(new ScriptCall(LockScript.SHORTEN, List.of(this.keys.lock(key)), arguments, response)),
 				(reply) -> isTrue(reply) && !isLost(key, owner),
-				(claims, held, now) -> claims.shortened(owner, held, now + rest.toNanos()))
+				(claims, held, now) -> claims.shortened(owner, now + rest.toNanos()))
 			.send();
 	}
 
@@ -341,10 +344,11 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		String[] arguments = { grant(command.owner(), command.token()),
 				Long.toString(Math.max(1, command.lease().toMillis())) };
 		List<String> lock = List.of(this.keys.lock(command.key()));
+		long sentAt = this.recovery.now();
 		return new GatedCall<>(this.recovery.of(command.key()), /* grants= */ false,
 				(response) -> this.renewals.send(new ScriptCall(LockScript.RENEW, lock, arguments, response)),
 				(reply) -> isTrue(reply) && keepUnlessLost(command),
-				(claims, held, now) -> claims.renewed(command, held, now))
+				(claims, held, now) -> claims.renewed(command, held, sentAt, now))
 			.sendRenewal(command.owner());
 	}
 
