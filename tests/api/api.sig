@@ -701,6 +701,7 @@ public interface dev.distributedlock.store.LockStore extends java.lang.AutoClose
   public abstract java.util.concurrent.CompletionStage<dev.distributedlock.store.AcquireResult> acquire(dev.distributedlock.store.AcquireCommand);
   public abstract java.util.concurrent.CompletionStage<java.lang.Boolean> release(dev.distributedlock.LockKey, java.lang.String, long);
   public abstract java.util.concurrent.CompletionStage<java.lang.Boolean> renew(dev.distributedlock.LockKey, java.lang.String, long, java.time.Duration);
+  public default dev.distributedlock.store.LockStore withKeyPrefix(java.lang.String);
   public default dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener, dev.distributedlock.Ticker);
   public default dev.distributedlock.store.StoreSleep sleepState();
   public default dev.distributedlock.store.StoreTraits traits();
@@ -714,6 +715,7 @@ public interface dev.distributedlock.store.LockStore extends java.lang.AutoClose
   public default java.util.concurrent.CompletionStage<java.util.Map<java.lang.String, java.lang.Object>> probe();
   public default java.util.concurrent.CompletionStage<java.util.Optional<dev.distributedlock.LockHolder>> holder(dev.distributedlock.LockKey);
   public default void close();
+  public static final java.lang.String DEFAULT_KEY_PREFIX = "lock";
   public static final long ANY_GRANT = 0l;
 }
 
@@ -840,14 +842,18 @@ public final class dev.distributedlock.store.cassandra.CassandraLockStoreOptions
 }
 
 public final class dev.distributedlock.store.consul.ConsulLockStore extends dev.distributedlock.store.record.RecordLockStore {
+  public dev.distributedlock.store.LockStore withKeyPrefix(java.lang.String);
+  public dev.distributedlock.store.consul.ConsulLockStore withKeyPrefix(java.lang.String);
   public dev.distributedlock.store.consul.ConsulLockStore(java.net.URI, java.lang.String, java.net.http.HttpClient$Builder, dev.distributedlock.store.consul.ConsulLockStoreOptions);
 }
 
 public final class dev.distributedlock.store.consul.ConsulLockStoreOptions extends java.lang.Record {
-  public dev.distributedlock.store.consul.ConsulLockStoreOptions(java.lang.String, java.time.Duration, long);
+  public dev.distributedlock.store.consul.ConsulLockStoreOptions(java.lang.String, java.lang.String, java.time.Duration, long);
   public final boolean equals(java.lang.Object);
   public final int hashCode();
   public final java.lang.String toString();
+  public java.lang.String keyPrefix();
+  public java.lang.String path();
   public java.lang.String prefix();
   public java.time.Duration commandTimeout();
   public long tokenOffset();
@@ -856,6 +862,8 @@ public final class dev.distributedlock.store.consul.ConsulLockStoreOptions exten
 }
 
 public final class dev.distributedlock.store.etcd.EtcdLockStore extends dev.distributedlock.store.record.RecordLockStore {
+  public dev.distributedlock.store.LockStore withKeyPrefix(java.lang.String);
+  public dev.distributedlock.store.etcd.EtcdLockStore withKeyPrefix(java.lang.String);
   public dev.distributedlock.store.etcd.EtcdLockStore(io.etcd.jetcd.Client);
   public dev.distributedlock.store.etcd.EtcdLockStore(io.etcd.jetcd.Client, dev.distributedlock.store.etcd.EtcdLockStoreOptions);
   public static final java.lang.String NAME = "etcd";
@@ -863,12 +871,14 @@ public final class dev.distributedlock.store.etcd.EtcdLockStore extends dev.dist
 
 public final class dev.distributedlock.store.etcd.EtcdLockStoreOptions extends java.lang.Record {
   public dev.distributedlock.store.etcd.EtcdLockStoreOptions withCommandTimeout(java.time.Duration);
-  public dev.distributedlock.store.etcd.EtcdLockStoreOptions withPrefix(java.lang.String);
+  public dev.distributedlock.store.etcd.EtcdLockStoreOptions withPrefix(java.lang.String, java.lang.String);
   public dev.distributedlock.store.etcd.EtcdLockStoreOptions withTokenOffset(long);
-  public dev.distributedlock.store.etcd.EtcdLockStoreOptions(java.lang.String, java.time.Duration, long);
+  public dev.distributedlock.store.etcd.EtcdLockStoreOptions(java.lang.String, java.lang.String, java.time.Duration, long);
   public final boolean equals(java.lang.Object);
   public final int hashCode();
   public final java.lang.String toString();
+  public java.lang.String keyPrefix();
+  public java.lang.String path();
   public java.lang.String prefix();
   public java.time.Duration commandTimeout();
   public long tokenOffset();
@@ -952,6 +962,8 @@ public final class dev.distributedlock.store.kafka.KafkaLockStoreOptions extends
 }
 
 public final class dev.distributedlock.store.kubernetes.KubernetesLockStore extends dev.distributedlock.store.record.RecordLockStore {
+  public dev.distributedlock.store.LockStore withKeyPrefix(java.lang.String);
+  public dev.distributedlock.store.kubernetes.KubernetesLockStore withKeyPrefix(java.lang.String);
   public dev.distributedlock.store.kubernetes.KubernetesLockStore(java.net.URI, java.util.function.Supplier<java.lang.String>, java.net.http.HttpClient$Builder, dev.distributedlock.store.kubernetes.KubernetesLockStoreOptions);
 }
 
@@ -987,6 +999,7 @@ public class dev.distributedlock.store.log.LogLockStore implements dev.distribut
 }
 
 public final class dev.distributedlock.store.memory.InMemoryLockStore implements dev.distributedlock.store.LockStore {
+  public dev.distributedlock.store.LockStore withKeyPrefix(java.lang.String);
   public dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener, dev.distributedlock.Ticker);
   public dev.distributedlock.store.StoreTraits traits();
   public dev.distributedlock.store.memory.InMemoryLockStore();
@@ -1509,6 +1522,8 @@ public interface dev.distributedlock.store.tck.WaitingRoomContract extends dev.d
 }
 
 public final class dev.distributedlock.store.zookeeper.ZooKeeperLockStore extends dev.distributedlock.store.record.RecordLockStore {
+  public dev.distributedlock.store.LockStore withKeyPrefix(java.lang.String);
+  public dev.distributedlock.store.zookeeper.ZooKeeperLockStore withKeyPrefix(java.lang.String);
   public dev.distributedlock.store.zookeeper.ZooKeeperLockStore(org.apache.curator.framework.CuratorFramework);
   public dev.distributedlock.store.zookeeper.ZooKeeperLockStore(org.apache.curator.framework.CuratorFramework, dev.distributedlock.store.zookeeper.ZooKeeperLockStoreOptions);
   public static final java.lang.String NAME = "zookeeper";
@@ -1516,12 +1531,14 @@ public final class dev.distributedlock.store.zookeeper.ZooKeeperLockStore extend
 
 public final class dev.distributedlock.store.zookeeper.ZooKeeperLockStoreOptions extends java.lang.Record {
   public dev.distributedlock.store.zookeeper.ZooKeeperLockStoreOptions withCommandTimeout(java.time.Duration);
-  public dev.distributedlock.store.zookeeper.ZooKeeperLockStoreOptions withRoot(java.lang.String);
+  public dev.distributedlock.store.zookeeper.ZooKeeperLockStoreOptions withRoot(java.lang.String, java.lang.String);
   public dev.distributedlock.store.zookeeper.ZooKeeperLockStoreOptions withTokenOffset(long);
-  public dev.distributedlock.store.zookeeper.ZooKeeperLockStoreOptions(java.lang.String, long, java.time.Duration);
+  public dev.distributedlock.store.zookeeper.ZooKeeperLockStoreOptions(java.lang.String, java.lang.String, long, java.time.Duration);
   public final boolean equals(java.lang.Object);
   public final int hashCode();
   public final java.lang.String toString();
+  public java.lang.String keyPrefix();
+  public java.lang.String path();
   public java.lang.String root();
   public java.time.Duration commandTimeout();
   public long tokenOffset();

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * Base class for decorators of a {@link LockStore}. Delegates all methods, including the
  * traits. A decorator that changes renewals must override both {@link #renew} and
  * {@link #renewAll}. One that changes acquisitions or releases must also override
- * {@link #exchange}.
+ * {@link #exchange}. Only {@link #withKeyPrefix} is not delegated, because its result
+ * would bypass the decorator.
  */
 public class DelegatingLockStore implements LockStore {
 

@@ -67,6 +67,9 @@ public interface LockStore extends AutoCloseable {
 	 */
 	long ANY_GRANT = 0;
 
+	/** The key prefix of a store for which none is set. */
+	String DEFAULT_KEY_PREFIX = "lock";
+
 	/**
 	 * Returns the name of this kind of store, as in {@code distributed-lock.store}.
 	 * @return the name, constant and lower case
@@ -79,6 +82,28 @@ public interface LockStore extends AutoCloseable {
 	 */
 	default StoreTraits traits() {
 		return StoreTraits.PLAIN;
+	}
+
+	/**
+	 * Returns a store with the same keys as one that is auto-configured with the given
+	 * {@code distributed-lock.key-prefix}. The result takes ownership of this store, so
+	 * call this method only on a new store, and then use and close only the result. If
+	 * the result is a bean, the property does not apply to it.
+	 * <p>
+	 * Only stores with {@link StoreFeature#KEY_PREFIX} need to override this method.
+	 * @param keyPrefix the key prefix, which replaces the current one
+	 * @return the store to use instead of this one
+	 * @throws IllegalArgumentException if the store does not accept the prefix
+	 * @throws UnsupportedOperationException if the prefix cannot be replaced, as with the
+	 * Redis stores, whose constructors require it
+	 */
+	default LockStore withKeyPrefix(String keyPrefix) {
+		if (traits().has(StoreFeature.KEY_PREFIX)) {
+			throw new UnsupportedOperationException("Cannot set the key prefix '" + keyPrefix + "': the store '"
+					+ name() + "' already has one. Pass the prefix to its constructor. If it wraps other stores, "
+					+ "set the prefix on those");
+		}
+		return new ExplicitPrefixLockStore(this, keyPrefix);
 	}
 
 	/**

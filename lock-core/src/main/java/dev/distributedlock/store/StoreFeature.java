@@ -87,7 +87,7 @@ public enum StoreFeature {
 	/**
 	 * The store isolates applications natively: its keys start with a prefix that it was
 	 * created with, or only one application can use it. For other stores,
-	 * {@link PrefixedLockStore} makes the prefix a part of each key.
+	 * {@link LockStore#withKeyPrefix} makes the prefix a part of each key.
 	 */
 	KEY_PREFIX,
 

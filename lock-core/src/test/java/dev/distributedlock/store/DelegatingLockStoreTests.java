@@ -75,6 +75,8 @@ class DelegatingLockStoreTests {
 		// The release of any grant is a shorthand for the other release method.
 		return Arrays.stream(LockStore.class.getMethods())
 			.filter((method) -> !Modifier.isStatic(method.getModifiers()))
+			// Its result must contain the decorator.
+			.filter((method) -> !method.getName().equals("withKeyPrefix"))
 			.filter((method) -> !(method.getName().equals("release") && method.getParameterCount() == 2));
 	}
 

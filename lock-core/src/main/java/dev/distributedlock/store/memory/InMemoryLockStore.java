@@ -116,6 +116,12 @@ public final class InMemoryLockStore implements LockStore {
 		return NAME;
 	}
 
+	/** Returns this store, because no other application can use it. */
+	@Override
+	public LockStore withKeyPrefix(String keyPrefix) {
+		return this;
+	}
+
 	@Override
 	public StoreTraits traits() {
 		return TRAITS;

@@ -28,12 +28,15 @@ import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@code distributed-lock.key-prefix} in a store that several applications use.
@@ -58,15 +61,41 @@ class KeyPrefixPropertyTests {
 
 	@Test
 	void keysAreStoredAsTheyAreByDefaultAndInStoresWithAPrefixOfTheirOwn() {
-		application(new Shared(), "lock").run(this::storesThePlainKey);
-		application(this.memory, "billing").run(this::storesThePlainKey);
+		assertStores(application(new Shared(), "lock"), "cleanup");
+		assertStores(application(this.memory, "billing"), "cleanup");
 	}
 
-	private void storesThePlainKey(ApplicationContext context) {
-		try (LockLease lease = acquire(context)) {
-			assertThat(this.memory.holder(LockKey.of("cleanup")).toCompletableFuture().join())
-				.hasValueSatisfying((holder) -> assertThat(holder.token()).isEqualTo(lease.token()));
-		}
+	@ParameterizedTest
+	@CsvSource({ ", billing, :billing:cleanup", "billing, billing, :billing:cleanup", "billing, lock, :billing:cleanup",
+			"billing, shipping, :billing:cleanup", "lock, shipping, cleanup" })
+	void propertyAppliesToAStoreBeanUnlessItsPrefixIsSetInCode(String inCode, String property, String storedKey) {
+		assertStores(application((inCode != null) ? new Shared().withKeyPrefix(inCode) : new Shared(), property),
+				storedKey);
+	}
+
+	@Test
+	void secondPrefixInCodeReplacesTheFirst() {
+		assertStores(application(new Shared().withKeyPrefix("shipping").withKeyPrefix("billing"), "lock"),
+				":billing:cleanup");
+	}
+
+	@Test
+	void prefixThatCannotBeReplacedIsNeitherIgnoredNorDoubled() {
+		LockStore decorator = new DelegatingLockStore(new Shared().withKeyPrefix("shipping")) {
+		};
+		assertThatExceptionOfType(UnsupportedOperationException.class)
+			.isThrownBy(() -> decorator.withKeyPrefix("billing"))
+			.withMessageContainingAll("'billing'", "constructor");
+		assertStores(application(decorator, "billing"), ":shipping:cleanup");
+	}
+
+	private void assertStores(ApplicationContextRunner application, String key) {
+		application.run((context) -> {
+			try (LockLease lease = acquire(context)) {
+				assertThat(this.memory.holder(LockKey.parse(key)).toCompletableFuture().join())
+					.hasValueSatisfying((holder) -> assertThat(holder.token()).isEqualTo(lease.token()));
+			}
+		});
 	}
 
 	@Test

@@ -17,6 +17,7 @@ package dev.distributedlock.store.consul;
 
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.util.function.Function;
 
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreTraits;
@@ -31,6 +32,8 @@ import dev.distributedlock.store.record.RecordLockStore;
  */
 public final class ConsulLockStore extends RecordLockStore {
 
+	private final Function<String, ConsulLockStore> copyWithKeyPrefix;
+
 	/**
 	 * Creates a store. Does not connect.
 	 * @param agent the address of an agent, such as {@code http://localhost:8500}
@@ -40,12 +43,22 @@ public final class ConsulLockStore extends RecordLockStore {
 	 */
 	public ConsulLockStore(URI agent, String aclToken, HttpClient.Builder http, ConsulLockStoreOptions options) {
 		super("consul",
-				new ConsulRecords(new ConsulCalls(agent, aclToken, http, options.commandTimeout()), options.prefix()),
+				new ConsulRecords(new ConsulCalls(agent, aclToken, http, options.commandTimeout()), options.path()),
 				StoreTraits.builder()
 					.with(StoreFeature.KEY_PREFIX)
 					.defaultLease(DEFAULT_LEASE)
 					.commandTimeout(options.commandTimeout()),
 				options.tokenOffset());
+		this.copyWithKeyPrefix = (keyPrefix) -> new ConsulLockStore(agent, aclToken, http, new ConsulLockStoreOptions(
+				options.prefix(), keyPrefix, options.commandTimeout(), options.tokenOffset()));
+	}
+
+	/** {@inheritDoc} This store is closed. */
+	@Override
+	public ConsulLockStore withKeyPrefix(String keyPrefix) {
+		// Otherwise, this store would keep sweeping the records of its own prefix.
+		close();
+		return this.copyWithKeyPrefix.apply(keyPrefix);
 	}
 
 }

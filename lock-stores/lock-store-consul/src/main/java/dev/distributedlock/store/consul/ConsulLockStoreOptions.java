@@ -18,26 +18,30 @@ package dev.distributedlock.store.consul;
 import java.time.Duration;
 import java.util.regex.Pattern;
 
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.record.StoredNames;
 
 /**
  * Options for a {@link ConsulLockStore}.
  *
  * @param prefix the prefix for all keys, without a leading or trailing {@code '/'}
+ * @param keyPrefix the key prefix, as in {@code distributed-lock.key-prefix}, or an empty
+ * string for none
  * @param commandTimeout how long to wait for a response
  * @param tokenOffset an offset added to each fencing token, so that tokens keep
  * increasing after a migration from another store or a restore from a snapshot
  */
-public record ConsulLockStoreOptions(String prefix, Duration commandTimeout, long tokenOffset) {
+public record ConsulLockStoreOptions(String prefix, String keyPrefix, Duration commandTimeout, long tokenOffset) {
 
 	/** Needs no escaping in URLs or JSON. */
 	private static final Pattern PREFIX = Pattern.compile("[\\w,=-][\\w.,=-]*(/[\\w,=-][\\w.,=-]*)*");
 
 	public ConsulLockStoreOptions {
-		if (!PREFIX.matcher(prefix).matches()) {
+		String path = path(prefix, keyPrefix);
+		if (!PREFIX.matcher(path).matches()) {
 			throw new IllegalArgumentException(
 					"'prefix' must consist of ASCII letters, digits and '_ . , = -', with '/' "
-							+ "between its parts, but was '" + prefix + "'");
+							+ "between its parts, but was '" + path + "'");
 		}
 	}
 
@@ -52,12 +56,24 @@ public record ConsulLockStoreOptions(String prefix, Duration commandTimeout, lon
 	}
 
 	/**
-	 * Returns the default options: the prefix {@code distributed-lock} and a command
-	 * timeout of 2 seconds.
+	 * Returns the default options: the prefix {@code distributed-lock}, the key prefix
+	 * {@code lock} and a command timeout of 2 seconds.
 	 * @return the options
 	 */
 	public static ConsulLockStoreOptions defaults() {
-		return new ConsulLockStoreOptions("distributed-lock", Duration.ofSeconds(2), 0);
+		return new ConsulLockStoreOptions("distributed-lock", LockStore.DEFAULT_KEY_PREFIX, Duration.ofSeconds(2), 0);
+	}
+
+	/**
+	 * Returns the path below which the store writes.
+	 * @return the prefix, followed by the key prefix
+	 */
+	public String path() {
+		return path(this.prefix, this.keyPrefix);
+	}
+
+	private static String path(String prefix, String keyPrefix) {
+		return keyPrefix.isEmpty() ? prefix : prefix + '/' + escaped(keyPrefix);
 	}
 
 }

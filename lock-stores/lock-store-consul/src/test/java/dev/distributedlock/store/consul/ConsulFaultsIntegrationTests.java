@@ -53,7 +53,7 @@ class ConsulFaultsIntegrationTests extends FaultsContract {
 
 	@Override
 	protected Collection<String> entries() {
-		return new ConsulKeys(this.cluster.urls().get(leader())).of("distributed-lock/locks");
+		return new ConsulKeys(this.cluster.urls().get(leader())).of("distributed-lock/lock/locks");
 	}
 
 	@Override

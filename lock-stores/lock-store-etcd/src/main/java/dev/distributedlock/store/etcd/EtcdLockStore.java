@@ -15,6 +15,8 @@
  */
 package dev.distributedlock.store.etcd;
 
+import java.util.function.Function;
+
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.record.RecordLockStore;
@@ -33,6 +35,8 @@ public final class EtcdLockStore extends RecordLockStore {
 	/** The name of this store type. */
 	public static final String NAME = "etcd";
 
+	private final Function<String, EtcdLockStore> copyWithKeyPrefix;
+
 	/**
 	 * Creates a store with default options. Does not connect.
 	 * @param client the client to use
@@ -47,12 +51,22 @@ public final class EtcdLockStore extends RecordLockStore {
 	 * @param options the options
 	 */
 	public EtcdLockStore(Client client, EtcdLockStoreOptions options) {
-		super(NAME, new EtcdRecords(client, options.prefix()),
+		super(NAME, new EtcdRecords(client, options.path()),
 				StoreTraits.builder()
 					.with(StoreFeature.KEY_PREFIX)
 					.defaultLease(DEFAULT_LEASE)
 					.commandTimeout(options.commandTimeout()),
 				options.tokenOffset());
+		this.copyWithKeyPrefix = (keyPrefix) -> new EtcdLockStore(client,
+				options.withPrefix(options.prefix(), keyPrefix));
+	}
+
+	/** {@inheritDoc} This store is closed. */
+	@Override
+	public EtcdLockStore withKeyPrefix(String keyPrefix) {
+		// Otherwise, this store would keep sweeping the records of its own prefix.
+		close();
+		return this.copyWithKeyPrefix.apply(keyPrefix);
 	}
 
 }

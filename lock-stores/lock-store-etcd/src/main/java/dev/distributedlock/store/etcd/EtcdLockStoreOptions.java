@@ -18,26 +18,32 @@ package dev.distributedlock.store.etcd;
 import java.time.Duration;
 import java.util.Objects;
 
+import dev.distributedlock.store.LockStore;
+
 /**
  * Options for an {@link EtcdLockStore}.
  *
  * @param prefix the prefix for all keys, relative to the client's namespace
+ * @param keyPrefix the key prefix, as in {@code distributed-lock.key-prefix}, or an empty
+ * string for none
  * @param commandTimeout how long to wait for a response
  * @param tokenOffset an offset added to each fencing token, so that tokens keep
  * increasing after a migration from another store or a restore of the cluster from a
  * snapshot
  */
-public record EtcdLockStoreOptions(String prefix, Duration commandTimeout, long tokenOffset) {
+public record EtcdLockStoreOptions(String prefix, String keyPrefix, Duration commandTimeout, long tokenOffset) {
 
 	/** The default prefix. */
 	public static final String DEFAULT_PREFIX = "/distributed-lock";
 
 	public EtcdLockStoreOptions {
 		Objects.requireNonNull(prefix, "'prefix' must not be null");
+		Objects.requireNonNull(keyPrefix, "'keyPrefix' must not be null");
 		Objects.requireNonNull(commandTimeout, "'commandTimeout' must not be null");
-		if (prefix.isEmpty() || prefix.endsWith("/")) {
+		String path = path(prefix, keyPrefix);
+		if (path.isEmpty() || path.endsWith("/")) {
 			throw new IllegalArgumentException(
-					"'prefix' must not be empty and must not end with '/' but was '" + prefix + "'");
+					"'prefix' with the key prefix must not be empty and must not end with '/' but was '" + path + "'");
 		}
 		if (commandTimeout.isNegative() || commandTimeout.isZero()) {
 			throw new IllegalArgumentException("'commandTimeout' must be positive but was " + commandTimeout);
@@ -52,16 +58,17 @@ public record EtcdLockStoreOptions(String prefix, Duration commandTimeout, long 
 	 * @return the options
 	 */
 	public static EtcdLockStoreOptions defaults() {
-		return new EtcdLockStoreOptions(DEFAULT_PREFIX, Duration.ofSeconds(2), 0);
+		return new EtcdLockStoreOptions(DEFAULT_PREFIX, LockStore.DEFAULT_KEY_PREFIX, Duration.ofSeconds(2), 0);
 	}
 
 	/**
-	 * Returns a copy with the given prefix.
+	 * Returns a copy with the given prefix and key prefix.
 	 * @param prefix the prefix for all keys
+	 * @param keyPrefix the key prefix that follows it, or an empty string for none
 	 * @return the options
 	 */
-	public EtcdLockStoreOptions withPrefix(String prefix) {
-		return new EtcdLockStoreOptions(prefix, this.commandTimeout, this.tokenOffset);
+	public EtcdLockStoreOptions withPrefix(String prefix, String keyPrefix) {
+		return new EtcdLockStoreOptions(prefix, keyPrefix, this.commandTimeout, this.tokenOffset);
 	}
 
 	/**
@@ -70,7 +77,7 @@ public record EtcdLockStoreOptions(String prefix, Duration commandTimeout, long 
 	 * @return the options
 	 */
 	public EtcdLockStoreOptions withCommandTimeout(Duration commandTimeout) {
-		return new EtcdLockStoreOptions(this.prefix, commandTimeout, this.tokenOffset);
+		return new EtcdLockStoreOptions(this.prefix, this.keyPrefix, commandTimeout, this.tokenOffset);
 	}
 
 	/**
@@ -79,7 +86,19 @@ public record EtcdLockStoreOptions(String prefix, Duration commandTimeout, long 
 	 * @return the options
 	 */
 	public EtcdLockStoreOptions withTokenOffset(long tokenOffset) {
-		return new EtcdLockStoreOptions(this.prefix, this.commandTimeout, tokenOffset);
+		return new EtcdLockStoreOptions(this.prefix, this.keyPrefix, this.commandTimeout, tokenOffset);
+	}
+
+	/**
+	 * Returns the path below which the store writes.
+	 * @return the prefix, followed by the key prefix
+	 */
+	public String path() {
+		return path(this.prefix, this.keyPrefix);
+	}
+
+	private static String path(String prefix, String keyPrefix) {
+		return keyPrefix.isEmpty() ? prefix : prefix + '/' + keyPrefix;
 	}
 
 }

@@ -61,7 +61,7 @@ class EtcdFaultsIntegrationTests extends FaultsContract {
 
 	@Override
 	protected Collection<String> entries() {
-		return new EtcdRecords(this.looker, EtcdLockStoreOptions.DEFAULT_PREFIX).list("", 100)
+		return new EtcdRecords(this.looker, EtcdLockStoreOptions.defaults().path()).list("", 100)
 			.toCompletableFuture()
 			.orTimeout(10, TimeUnit.SECONDS)
 			.join()

@@ -131,4 +131,15 @@ class EtcdLockStoreIntegrationTests extends RecordStoreContract implements Waiti
 		}
 	}
 
+	@Test
+	void storeThatIsReplacedByOneWithAnotherKeyPrefixIsClosed() {
+		try (Client client = Client.builder().endpoints(EtcdServer.SHARED.url()).build()) {
+			LockStore replaced = new EtcdLockStore(client);
+			replaced.withKeyPrefix("shop").close();
+			assertThat(replaced.probe()).failsWithin(awaitTimeout())
+				.withThrowableThat()
+				.withMessageContaining("closed");
+		}
+	}
+
 }

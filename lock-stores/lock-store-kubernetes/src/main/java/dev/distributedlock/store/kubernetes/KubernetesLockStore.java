@@ -17,6 +17,7 @@ package dev.distributedlock.store.kubernetes;
 
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import dev.distributedlock.store.StoreFeature;
@@ -32,6 +33,8 @@ import dev.distributedlock.store.record.RecordLockStore;
  * restart. Thread-safe.
  */
 public final class KubernetesLockStore extends RecordLockStore {
+
+	private final Function<String, KubernetesLockStore> copyWithKeyPrefix;
 
 	/**
 	 * Creates a store. Does not connect.
@@ -51,6 +54,17 @@ public final class KubernetesLockStore extends RecordLockStore {
 						new Leases(options.namespace(), options.prefix())),
 				StoreTraits.builder().with(StoreFeature.KEY_PREFIX).commandTimeout(options.commandTimeout()),
 				options.tokenOffset());
+		this.copyWithKeyPrefix = (keyPrefix) -> new KubernetesLockStore(server, token, http,
+				new KubernetesLockStoreOptions(options.namespace(), keyPrefix, options.commandTimeout(),
+						options.tokenOffset()));
+	}
+
+	/** {@inheritDoc} This store is closed. */
+	@Override
+	public KubernetesLockStore withKeyPrefix(String keyPrefix) {
+		// Otherwise, this store would keep sweeping the records of its own prefix.
+		close();
+		return this.copyWithKeyPrefix.apply(keyPrefix);
 	}
 
 }

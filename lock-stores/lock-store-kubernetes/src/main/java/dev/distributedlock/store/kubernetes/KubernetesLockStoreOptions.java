@@ -17,12 +17,14 @@ package dev.distributedlock.store.kubernetes;
 
 import java.time.Duration;
 
+import dev.distributedlock.store.LockStore;
+
 /**
  * Options for a {@link KubernetesLockStore}.
  *
  * @param namespace the namespace of the Leases
  * @param prefix an arbitrary string that separates the locks of applications that share
- * the namespace
+ * the namespace, as in {@code distributed-lock.key-prefix}
  * @param commandTimeout how long to wait for a response
  * @param tokenOffset an offset added to each fencing token, so that tokens keep
  * increasing after a migration from another store or cluster, or a restore from a
@@ -48,7 +50,7 @@ public record KubernetesLockStoreOptions(String namespace, String prefix, Durati
 	 * @return the options
 	 */
 	public static KubernetesLockStoreOptions defaults(String namespace) {
-		return new KubernetesLockStoreOptions(namespace, "lock", Duration.ofSeconds(2), 0);
+		return new KubernetesLockStoreOptions(namespace, LockStore.DEFAULT_KEY_PREFIX, Duration.ofSeconds(2), 0);
 	}
 
 }

@@ -15,6 +15,8 @@
  */
 package dev.distributedlock.store.zookeeper;
 
+import java.util.function.Function;
+
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.record.RecordLockStore;
@@ -33,6 +35,8 @@ public final class ZooKeeperLockStore extends RecordLockStore {
 	/** The name of this store type. */
 	public static final String NAME = "zookeeper";
 
+	private final Function<String, ZooKeeperLockStore> copyWithKeyPrefix;
+
 	/**
 	 * Creates a store with default options. Does not connect.
 	 * @param client the client to use, which must be started before the first command
@@ -47,12 +51,22 @@ public final class ZooKeeperLockStore extends RecordLockStore {
 	 * @param options the options
 	 */
 	public ZooKeeperLockStore(CuratorFramework client, ZooKeeperLockStoreOptions options) {
-		super(NAME, new ZooKeeperRecords(client, options.root()),
+		super(NAME, new ZooKeeperRecords(client, options.path()),
 				StoreTraits.builder()
 					.with(StoreFeature.KEY_PREFIX)
 					.defaultLease(DEFAULT_LEASE)
 					.commandTimeout(options.commandTimeout()),
 				options.tokenOffset());
+		this.copyWithKeyPrefix = (keyPrefix) -> new ZooKeeperLockStore(client,
+				options.withRoot(options.root(), keyPrefix));
+	}
+
+	/** {@inheritDoc} This store is closed. */
+	@Override
+	public ZooKeeperLockStore withKeyPrefix(String keyPrefix) {
+		// Otherwise, this store would keep sweeping the records of its own prefix.
+		close();
+		return this.copyWithKeyPrefix.apply(keyPrefix);
 	}
 
 }

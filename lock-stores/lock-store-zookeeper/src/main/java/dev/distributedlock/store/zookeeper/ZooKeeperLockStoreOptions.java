@@ -18,27 +18,34 @@ package dev.distributedlock.store.zookeeper;
 import java.time.Duration;
 import java.util.Objects;
 
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.record.StoredNames;
+
 /**
  * Options for a {@link ZooKeeperLockStore}.
  *
  * @param root the parent of all nodes, relative to the client's namespace
+ * @param keyPrefix the key prefix, as in {@code distributed-lock.key-prefix}, or an empty
+ * string for none
  * @param tokenOffset an offset added to each fencing token, so that tokens keep
  * increasing after a migration from another store or a restore of the ensemble from a
  * snapshot
  * @param commandTimeout how long to wait for a response
  */
-public record ZooKeeperLockStoreOptions(String root, long tokenOffset, Duration commandTimeout) {
+public record ZooKeeperLockStoreOptions(String root, String keyPrefix, long tokenOffset, Duration commandTimeout) {
 
 	/** The default root. */
 	public static final String DEFAULT_ROOT = "/distributed-lock";
 
 	public ZooKeeperLockStoreOptions {
 		Objects.requireNonNull(root, "'root' must not be null");
+		Objects.requireNonNull(keyPrefix, "'keyPrefix' must not be null");
 		Objects.requireNonNull(commandTimeout, "'commandTimeout' must not be null");
-		if (!root.matches("(/[\\w.:%-]+)+") || root.matches(".*/\\.{1,2}(/.*)?")) {
+		String path = path(root, keyPrefix);
+		if (!path.matches("(/[\\w.:%-]+)+") || path.matches(".*/\\.{1,2}(/.*)?")) {
 			throw new IllegalArgumentException(
 					"'root' must be a path of names of letters, digits and . : _ % -, such as '" + DEFAULT_ROOT
-							+ "', but was '" + root + "'");
+							+ "', but was '" + path + "'");
 		}
 		if (tokenOffset < 0) {
 			throw new IllegalArgumentException("'tokenOffset' must not be negative but was " + tokenOffset);
@@ -53,16 +60,17 @@ public record ZooKeeperLockStoreOptions(String root, long tokenOffset, Duration 
 	 * @return the options
 	 */
 	public static ZooKeeperLockStoreOptions defaults() {
-		return new ZooKeeperLockStoreOptions(DEFAULT_ROOT, 0, Duration.ofSeconds(2));
+		return new ZooKeeperLockStoreOptions(DEFAULT_ROOT, LockStore.DEFAULT_KEY_PREFIX, 0, Duration.ofSeconds(2));
 	}
 
 	/**
-	 * Returns a copy with the given root.
+	 * Returns a copy with the given root and key prefix.
 	 * @param root the parent of all nodes
+	 * @param keyPrefix the key prefix that follows it, or an empty string for none
 	 * @return the options
 	 */
-	public ZooKeeperLockStoreOptions withRoot(String root) {
-		return new ZooKeeperLockStoreOptions(root, this.tokenOffset, this.commandTimeout);
+	public ZooKeeperLockStoreOptions withRoot(String root, String keyPrefix) {
+		return new ZooKeeperLockStoreOptions(root, keyPrefix, this.tokenOffset, this.commandTimeout);
 	}
 
 	/**
@@ -71,7 +79,7 @@ public record ZooKeeperLockStoreOptions(String root, long tokenOffset, Duration 
 	 * @return the options
 	 */
 	public ZooKeeperLockStoreOptions withTokenOffset(long tokenOffset) {
-		return new ZooKeeperLockStoreOptions(this.root, tokenOffset, this.commandTimeout);
+		return new ZooKeeperLockStoreOptions(this.root, this.keyPrefix, tokenOffset, this.commandTimeout);
 	}
 
 	/**
@@ -80,7 +88,19 @@ public record ZooKeeperLockStoreOptions(String root, long tokenOffset, Duration 
 	 * @return the options
 	 */
 	public ZooKeeperLockStoreOptions withCommandTimeout(Duration commandTimeout) {
-		return new ZooKeeperLockStoreOptions(this.root, this.tokenOffset, commandTimeout);
+		return new ZooKeeperLockStoreOptions(this.root, this.keyPrefix, this.tokenOffset, commandTimeout);
+	}
+
+	/**
+	 * Returns the path below which the store writes.
+	 * @return the root, followed by the key prefix
+	 */
+	public String path() {
+		return path(this.root, this.keyPrefix);
+	}
+
+	private static String path(String root, String keyPrefix) {
+		return keyPrefix.isEmpty() ? root : root + '/' + StoredNames.escape(keyPrefix);
 	}
 
 }

@@ -62,7 +62,7 @@ class ZooKeeperFaultsIntegrationTests extends FaultsContract {
 
 	@Override
 	protected Collection<String> entries() {
-		return ZooKeeperServers.children(this.looker, ZooKeeperLockStoreOptions.DEFAULT_ROOT + "/locks");
+		return ZooKeeperServers.children(this.looker, ZooKeeperLockStoreOptions.defaults().path() + "/locks");
 	}
 
 	@Override

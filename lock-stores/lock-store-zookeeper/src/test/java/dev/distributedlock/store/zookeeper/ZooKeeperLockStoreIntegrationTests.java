@@ -93,7 +93,7 @@ class ZooKeeperLockStoreIntegrationTests extends RecordStoreContract
 		try (CuratorFramework client = ZooKeeperServers.client(server.getConnectString(), 10_000);
 				LockStore store = new ZooKeeperLockStore(client,
 						ZooKeeperLockStoreOptions.defaults()
-							.withRoot(this.prefix)
+							.withRoot(this.prefix, "")
 							.withCommandTimeout(awaitTimeout()))) {
 			await(store
 				.acquire(new AcquireCommand(key, "owner", "instance", LONG, /* waiting= */ false)));

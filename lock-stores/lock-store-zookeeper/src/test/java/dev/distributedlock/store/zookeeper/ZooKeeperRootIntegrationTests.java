@@ -89,7 +89,7 @@ class ZooKeeperRootIntegrationTests {
 			for (int i = 0; i < 50; i++) {
 				other.create()
 					.creatingParentsIfNeeded()
-					.forPath(ZooKeeperLockStoreOptions.DEFAULT_ROOT + "/locks/" + "orders".repeat(10) + i);
+					.forPath(ZooKeeperLockStoreOptions.defaults().path() + "/locks/" + "orders".repeat(10) + i);
 			}
 			// Otherwise, the client would lose its connection.
 			assertThat(store.list(null, 10)).failsWithin(30, TimeUnit.SECONDS)

@@ -28,12 +28,15 @@ import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.cassandra.CassandraLockStore;
 import dev.distributedlock.testsupport.CassandraServer;
+import dev.distributedlock.testsupport.SameLocks;
 import dev.distributedlock.testsupport.StartupFailure;
 import dev.distributedlock.testsupport.StoreMatrix;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.cassandra.autoconfigure.CassandraAutoConfiguration;
@@ -103,6 +106,18 @@ class CassandraLockStoreAutoConfigurationIntegrationTests {
 			assertThat(context.getBean(StoreAddress.class).describe()).contains(CassandraServer.SHARED.url(),
 					"keyspace 'shop', table 'distributed_lock'");
 		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "lock, moved:42", "shop, :shop:moved:42" })
+	void storeThatIsBuiltInCodeHasTheSameLocks(String keyPrefix, String storedKey) {
+		this.configured
+			.withPropertyValues("distributed-lock.key-prefix=" + keyPrefix,
+					"distributed-lock.cassandra.create-table=true")
+			.run((context) -> {
+				CassandraLockStore store = new CassandraLockStore(context.getBean(CqlSession.class));
+				SameLocks.verify(context, SameLocks.prefixed(store, keyPrefix), storedKey);
+			});
 	}
 
 	@Test

@@ -67,13 +67,10 @@ public final class ConsulLockStoreAutoConfiguration {
 		if (StringUtils.hasLength(consul.sslBundle())) {
 			http.sslContext(bundles.getObject().getBundle(consul.sslBundle()).createSslContext());
 		}
-		Duration timeout = Objects.requireNonNullElse(properties.commandTimeout(),
-				ConsulLockStoreOptions.defaults().commandTimeout());
-		String prefix = prefix(properties, consul);
-		ConsulLockStore store = ConfiguredValues.use("distributed-lock.consul", prefix,
-				() -> new ConsulLockStore(consul.url(), consul.aclToken(), http,
-						new ConsulLockStoreOptions(prefix, timeout, consul.tokenOffset())));
-		long attempts = 1 + consul.connectTimeout().dividedBy(timeout);
+		ConsulLockStoreOptions options = options(properties, consul);
+		ConsulLockStore store = ConfiguredValues.use("distributed-lock.consul", options.path(),
+				() -> new ConsulLockStore(consul.url(), consul.aclToken(), http, options));
+		long attempts = 1 + consul.connectTimeout().dividedBy(options.commandTimeout());
 		StoreProbe.check(store, consul.url().toString(), consul.failFast(), consul.connectTimeout(), attempts,
 				ConsulLockStoreAutoConfiguration::unavailable);
 		return store;
@@ -82,7 +79,7 @@ public final class ConsulLockStoreAutoConfiguration {
 	@Bean("dev.distributedlock.storeAddress")
 	@Lazy
 	StoreAddress distributedLockStoreAddress(DistributedLockProperties properties, ConsulLockStoreProperties consul) {
-		return () -> consul.url() + ", prefix '" + prefix(properties, consul) + "'";
+		return () -> consul.url() + ", prefix '" + options(properties, consul).path() + "'";
 	}
 
 	/**
@@ -111,10 +108,13 @@ public final class ConsulLockStoreAutoConfiguration {
 		}
 	}
 
-	private static String prefix(DistributedLockProperties properties, ConsulLockStoreProperties consul) {
-		String keyPrefix = properties.keyPrefix();
-		return keyPrefix.isEmpty() ? consul.prefix()
-				: consul.prefix() + '/' + ConsulLockStoreOptions.escaped(keyPrefix);
+	private static ConsulLockStoreOptions options(DistributedLockProperties properties,
+			ConsulLockStoreProperties consul) {
+		Duration timeout = Objects.requireNonNullElse(properties.commandTimeout(),
+				ConsulLockStoreOptions.defaults().commandTimeout());
+		return ConfiguredValues.use("distributed-lock.consul", consul.prefix(),
+				() -> new ConsulLockStoreOptions(consul.prefix(), properties.keyPrefix(), timeout,
+						consul.tokenOffset()));
 	}
 
 	private static StoreStartupException unavailable(String url, Throwable failure) {

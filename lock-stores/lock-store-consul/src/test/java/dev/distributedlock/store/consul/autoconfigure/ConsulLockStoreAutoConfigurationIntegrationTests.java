@@ -15,6 +15,8 @@
  */
 package dev.distributedlock.store.consul.autoconfigure;
 
+import java.net.URI;
+import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -29,8 +31,10 @@ import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.consul.ConsulKeys;
 import dev.distributedlock.store.consul.ConsulLockStore;
+import dev.distributedlock.store.consul.ConsulLockStoreOptions;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.testsupport.ConsulServer;
+import dev.distributedlock.testsupport.SameLocks;
 import dev.distributedlock.testsupport.StartupFailure;
 import dev.distributedlock.testsupport.StoreMatrix;
 import dev.distributedlock.testsupport.TlsMaterial;
@@ -39,6 +43,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -87,6 +92,19 @@ class ConsulLockStoreAutoConfigurationIntegrationTests {
 			assertThat(keys.of("distributed-lock/" + this.prefix)).isEmpty();
 			assertThat(context.getBean(StoreAddress.class).describe())
 				.isEqualTo(ConsulServer.SHARED.url() + ", prefix 'distributed-lock/" + this.prefix + "'");
+		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "lock, 'distributed-lock/lock/locks/moved,42'", "shop/eu, 'distributed-lock/shop=2feu/locks/moved,42'",
+			"'', 'distributed-lock/locks/moved,42'" })
+	void storeThatIsBuiltInCodeHasTheSameLocks(String keyPrefix, String storedKey) {
+		String url = ConsulServer.SHARED.url();
+		this.contexts.withPropertyValues("distributed-lock.key-prefix=" + keyPrefix).run((context) -> {
+			ConsulLockStore store = new ConsulLockStore(URI.create(url), "", HttpClient.newBuilder(),
+					ConsulLockStoreOptions.defaults());
+			SameLocks.verify(context, SameLocks.prefixed(store, keyPrefix),
+					() -> assertThat(new ConsulKeys(url).of("distributed-lock")).contains(storedKey));
 		});
 	}
 

@@ -90,7 +90,7 @@ public final class EtcdLockStoreAutoConfiguration {
 	@Lazy
 	StoreAddress distributedLockStoreAddress(LockClient<Client> client, DistributedLockProperties properties,
 			EtcdLockStoreProperties etcdProperties) {
-		return () -> client.target() + ", prefix '" + options(properties, etcdProperties).prefix() + "'";
+		return () -> client.target() + ", prefix '" + options(properties, etcdProperties).path() + "'";
 	}
 
 	/** The application's own client does not reveal its endpoints. */
@@ -109,11 +109,10 @@ public final class EtcdLockStoreAutoConfiguration {
 	private static EtcdLockStoreOptions options(DistributedLockProperties properties,
 			EtcdLockStoreProperties etcdProperties) {
 		EtcdLockStoreOptions defaults = EtcdLockStoreOptions.defaults();
-		String keyPrefix = properties.keyPrefix();
 		String prefix = etcdProperties.prefix();
 		Duration commandTimeout = properties.commandTimeout();
 		return ConfiguredValues.use("distributed-lock.etcd", prefix,
-				() -> new EtcdLockStoreOptions(keyPrefix.isEmpty() ? prefix : prefix + '/' + keyPrefix,
+				() -> new EtcdLockStoreOptions(prefix, properties.keyPrefix(),
 						(commandTimeout != null) ? commandTimeout : defaults.commandTimeout(),
 						etcdProperties.tokenOffset()));
 	}

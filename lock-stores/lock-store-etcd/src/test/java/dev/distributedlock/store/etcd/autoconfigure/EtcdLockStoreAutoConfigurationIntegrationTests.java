@@ -35,6 +35,7 @@ import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.etcd.EtcdLockStore;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.testsupport.EtcdServer;
+import dev.distributedlock.testsupport.SameLocks;
 import dev.distributedlock.testsupport.StartupFailure;
 import dev.distributedlock.testsupport.StoreMatrix;
 import dev.distributedlock.testsupport.TcpProxy;
@@ -46,6 +47,8 @@ import io.etcd.jetcd.auth.Permission;
 import io.etcd.jetcd.options.GetOption;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
@@ -87,6 +90,21 @@ class EtcdLockStoreAutoConfigurationIntegrationTests {
 				assertThat(count(looker)).isZero();
 				assertThat(context.getBean(StoreAddress.class).describe())
 					.isEqualTo(EtcdServer.SHARED.url() + ", prefix '/distributed-lock/" + this.prefix + "'");
+			});
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "lock, /distributed-lock/lock/locks/moved:42", "shop/eu, /distributed-lock/shop/eu/locks/moved:42",
+			"'', /distributed-lock/locks/moved:42" })
+	void storeThatIsBuiltInCodeHasTheSameLocks(String keyPrefix, String storedKey) {
+		try (Client client = client()) {
+			this.contexts.withPropertyValues("distributed-lock.key-prefix=" + keyPrefix).run((context) -> {
+				EtcdLockStore store = new EtcdLockStore(client);
+				SameLocks.verify(context, SameLocks.prefixed(store, keyPrefix),
+						() -> assertThat(
+								client.getKVClient().get(bytes(storedKey)).get(30, TimeUnit.SECONDS).getCount())
+							.isOne());
 			});
 		}
 	}

@@ -27,13 +27,17 @@ import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.kafka.KafkaLockStore;
+import dev.distributedlock.store.kafka.KafkaLockStoreOptions;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.testsupport.LibraryThreads;
+import dev.distributedlock.testsupport.SameLocks;
 import dev.distributedlock.testsupport.StartupFailure;
 import dev.distributedlock.testsupport.StoreMatrix;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.diagnostics.FailureAnalysis;
@@ -91,6 +95,22 @@ class KafkaLockStoreAutoConfigurationIntegrationTests {
 					.tryAcquire(LockRequest.of("order", 1).waitTime(Duration.ZERO))).isEmpty());
 			}
 		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "lock, moved:42", "shop, :shop:moved:42" })
+	void storeThatIsBuiltInCodeHasTheSameLocks(String keyPrefix, String storedKey) {
+		new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(KafkaLockStoreAutoConfiguration.class,
+					DistributedLockAutoConfiguration.class))
+			.withPropertyValues("distributed-lock.key-prefix=" + keyPrefix, "distributed-lock.store=kafka",
+					"distributed-lock.kafka.bootstrap-servers=" + BROKER.getBrokersAsString(),
+					"distributed-lock.kafka.create-topics=true", "distributed-lock.kafka.replication-factor=1")
+			.run((context) -> {
+				KafkaLockStore store = new KafkaLockStore(Map.of("bootstrap.servers", BROKER.getBrokersAsString()),
+						KafkaLockStoreOptions.defaults());
+				SameLocks.verify(context, SameLocks.prefixed(store, keyPrefix), storedKey);
+			});
 	}
 
 	@Test

@@ -18,6 +18,8 @@ package dev.distributedlock.store.kubernetes.autoconfigure;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,8 +38,10 @@ import dev.distributedlock.autoconfigure.store.DisabledLocksAutoConfiguration;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.kubernetes.KubernetesLockStore;
+import dev.distributedlock.store.kubernetes.KubernetesLockStoreOptions;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.testsupport.KubernetesServer;
+import dev.distributedlock.testsupport.SameLocks;
 import dev.distributedlock.testsupport.StartupFailure;
 import dev.distributedlock.testsupport.StoreMatrix;
 import dev.distributedlock.testsupport.TcpProxy;
@@ -50,6 +54,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.Mockito;
@@ -127,6 +132,22 @@ class KubernetesLockStoreAutoConfigurationIntegrationTests {
 			}
 			assertThat(context.getBean(StoreAddress.class).describe())
 				.isEqualTo(cluster.url() + ", namespace 'shop', prefix 'lock'");
+		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "lock, lock-542404c92c29ceb777c5c8fab4445f66", "shop/eu, shop-eu-94c55f6519941d12d17b4c2e1b53479a" })
+	void storeThatIsBuiltInCodeHasTheSameLocks(String keyPrefix, String storedKey) {
+		inPod(account).withPropertyValues("distributed-lock.key-prefix=" + keyPrefix).run((context) -> {
+			String token = Files.readString(account.resolve("token"));
+			HttpClient.Builder http = HttpClient.newBuilder()
+				.sslContext(TlsMaterial.trusting(account.resolve("ca.crt")));
+			KubernetesLockStore store = new KubernetesLockStore(URI.create(cluster.url()), () -> token, http,
+					KubernetesLockStoreOptions.defaults("shop"));
+			SameLocks.verify(context, SameLocks.prefixed(store, keyPrefix),
+					() -> assertThat(
+							cluster.call("GET", "/apis/coordination.k8s.io/v1/namespaces/shop/leases", "").body())
+						.contains(storedKey));
 		});
 	}
 

@@ -34,12 +34,15 @@ import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.mongodb.MongoLockStore;
 import dev.distributedlock.testsupport.MongoServer;
+import dev.distributedlock.testsupport.SameLocks;
 import dev.distributedlock.testsupport.StartupFailure;
 import dev.distributedlock.testsupport.StoreMatrix;
 import org.awaitility.Awaitility;
 import org.bson.Document;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.target.HotSwappableTargetSource;
@@ -82,6 +85,18 @@ class MongoLockStoreAutoConfigurationIntegrationTests {
 				}
 				assertThat(context.getBean(StoreAddress.class).describe())
 					.contains("collection 'shop.distributed_lock'");
+			});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "lock, moved:42", "shop, :shop:moved:42" })
+	void storeThatIsBuiltInCodeHasTheSameLocks(String keyPrefix, String storedKey) {
+		this.contexts
+			.withPropertyValues("distributed-lock.key-prefix=" + keyPrefix,
+					"spring.mongodb.uri=" + MongoServer.SHARED.url().replace("/?", "/moved?"))
+			.run((context) -> {
+				MongoLockStore store = new MongoLockStore(context.getBean(MongoClient.class).getDatabase("moved"));
+				SameLocks.verify(context, SameLocks.prefixed(store, keyPrefix), storedKey);
 			});
 	}
 

@@ -31,8 +31,10 @@ import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.store.rabbitmq.RabbitLockStore;
+import dev.distributedlock.store.rabbitmq.RabbitLockStoreOptions;
 import dev.distributedlock.testsupport.LibraryThreads;
 import dev.distributedlock.testsupport.RabbitServer;
+import dev.distributedlock.testsupport.SameLocks;
 import dev.distributedlock.testsupport.StartupFailure;
 import dev.distributedlock.testsupport.StoreMatrix;
 import dev.distributedlock.testsupport.TcpProxy;
@@ -40,6 +42,8 @@ import dev.distributedlock.testsupport.TlsMaterial;
 import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import org.springframework.amqp.rabbit.connection.ConnectionFactory;
@@ -89,6 +93,21 @@ class RabbitLockStoreAutoConfigurationIntegrationTests {
 					.tryAcquire(LockRequest.of("order", 1).waitTime(Duration.ZERO))).isEmpty());
 			}
 		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "lock, moved:42", "shop, :shop:moved:42" })
+	void storeThatIsBuiltInCodeHasTheSameLocks(String keyPrefix, String storedKey) {
+		new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(RabbitLockStoreAutoConfiguration.class,
+					DistributedLockAutoConfiguration.class))
+			.withPropertyValues("distributed-lock.key-prefix=" + keyPrefix, "distributed-lock.store=rabbitmq",
+					"distributed-lock.rabbitmq.uris=" + RabbitServer.SHARED.url())
+			.run((context) -> {
+				RabbitLockStore store = new RabbitLockStore(Environment.builder().uri(RabbitServer.SHARED.url()),
+						RabbitLockStoreOptions.defaults());
+				SameLocks.verify(context, SameLocks.prefixed(store, keyPrefix), storedKey);
+			});
 	}
 
 	@Test

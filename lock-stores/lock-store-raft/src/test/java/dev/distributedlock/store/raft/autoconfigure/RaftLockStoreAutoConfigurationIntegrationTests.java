@@ -32,12 +32,15 @@ import dev.distributedlock.store.raft.RaftLockStore;
 import dev.distributedlock.store.raft.RaftLockStoreOptions;
 import dev.distributedlock.testsupport.LibraryThreads;
 import dev.distributedlock.testsupport.RedisServer;
+import dev.distributedlock.testsupport.SameLocks;
 import dev.distributedlock.testsupport.StartupFailure;
 import dev.distributedlock.testsupport.StoreMatrix;
 import dev.distributedlock.testsupport.TlsMaterial;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
@@ -88,6 +91,21 @@ class RaftLockStoreAutoConfigurationIntegrationTests {
 			}
 			acquire(second).close();
 		}));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "lock, moved:42", "shop, :shop:moved:42" })
+	void storeThatIsBuiltInCodeHasTheSameLocks(String keyPrefix, String storedKey) {
+		List<String> peers = List.of(this.one, "n2=127.0.0.1:" + RedisServer.freePort());
+		instance("n1", String.join(",", peers)).withPropertyValues("distributed-lock.key-prefix=" + keyPrefix)
+			.run((context) -> {
+				RaftLockStore store = new RaftLockStore(
+						RaftLockStoreOptions.builder("n2", peers, this.folder.resolve("n2"))
+							.bindAddress("127.0.0.1")
+							.volatileStorage(true)
+							.build());
+				SameLocks.verify(context, SameLocks.prefixed(store, keyPrefix), storedKey);
+			});
 	}
 
 	@Tag("proof")

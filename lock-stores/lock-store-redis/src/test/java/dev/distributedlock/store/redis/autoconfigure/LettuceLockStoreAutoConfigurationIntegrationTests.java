@@ -19,6 +19,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRegistry;
@@ -29,17 +31,25 @@ import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.store.redis.LettuceLockStore;
 import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.testsupport.RedisServer;
+import dev.distributedlock.testsupport.SameLocks;
 import dev.distributedlock.testsupport.StartupFailure;
 import dev.distributedlock.testsupport.StoreMatrix;
 import dev.distributedlock.testsupport.TlsMaterial;
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisURI;
 import io.lettuce.core.internal.HostAndPort;
 import io.lettuce.core.resource.DnsResolvers;
 import io.lettuce.core.resource.MappingSocketAddressResolver;
+import org.assertj.core.api.InstanceOfAssertFactories;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
+import org.redisson.config.Config;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
@@ -82,6 +92,33 @@ class LettuceLockStoreAutoConfigurationIntegrationTests {
 			StoreMatrix.assertDescribes(context.getBean(LockStore.class));
 			locks(context.getBean(LockRegistry.class));
 		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "lock, lock:{b11}:lock:moved:42", "shop, shop:{b11}:lock:moved:42" })
+	void storeThatIsBuiltInCodeHasTheSameLocks(String keyPrefix, String storedKey) {
+		Config config = new Config();
+		config.useSingleServer().setAddress(this.server.url());
+		RedissonClient redisson = Redisson.create(config);
+		RedisURI uri = RedisURI.create(this.server.url());
+		ThrowingCallable isStored = () -> assertThat(this.server.send("KEYS", "*:moved:42"))
+			.asInstanceOf(InstanceOfAssertFactories.LIST)
+			.contains(storedKey);
+		try (RedisClient client = RedisClient.create()) {
+			client.setOptions(LettuceLockStore.options(Duration.ofSeconds(30)));
+			for (String configured : List.of("lettuce", "redisson")) {
+				this.runner
+					.withPropertyValues("distributed-lock.key-prefix=" + keyPrefix,
+							"distributed-lock.redis.client=" + configured)
+					.run((context) -> {
+						SameLocks.verify(context, new LettuceLockStore(client, uri, keyPrefix), isStored);
+						SameLocks.verify(context, new RedissonLockStore(redisson, keyPrefix), isStored);
+					});
+			}
+		}
+		finally {
+			redisson.shutdown();
+		}
 	}
 
 	@Test

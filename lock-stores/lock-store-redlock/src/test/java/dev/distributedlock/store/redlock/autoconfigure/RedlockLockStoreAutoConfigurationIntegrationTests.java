@@ -34,15 +34,25 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.memory.InMemoryLockStore;
+import dev.distributedlock.store.redis.RecoveryOptions;
+import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.store.redlock.RedlockLockStore;
+import dev.distributedlock.store.redlock.RedlockLockStore.Member;
 import dev.distributedlock.testsupport.RedisServer;
+import dev.distributedlock.testsupport.SameLocks;
 import dev.distributedlock.testsupport.StartupFailure;
 import dev.distributedlock.testsupport.StoreMatrix;
 import dev.distributedlock.testsupport.TlsMaterial;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.redisson.Redisson;
+import org.redisson.api.RedissonClient;
+import org.redisson.config.Config;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
@@ -91,6 +101,34 @@ class RedlockLockStoreAutoConfigurationIntegrationTests {
 					.join();
 			}
 		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "lock, lock:{b11}:lock:moved:42", "shop, shop:{b11}:lock:moved:42" })
+	void storeThatIsBuiltInCodeHasTheSameLocks(String keyPrefix, String storedKey) {
+		start(3);
+		List<RedissonClient> clients = this.servers.stream().map((server) -> {
+			Config config = new Config();
+			config.useSingleServer().setAddress(server.url());
+			return Redisson.create(config);
+		}).toList();
+		List<Member> members = clients.stream()
+			.map((client) -> new Member(new RedissonLockStore(client, keyPrefix, 0, RecoveryOptions.DISABLED)))
+			.toList();
+		try {
+			this.runner.withPropertyValues("distributed-lock.key-prefix=" + keyPrefix, addresses()).run((context) -> {
+				RedlockLockStore store = new RedlockLockStore(members, Duration.ofSeconds(5));
+				SameLocks.verify(context, store,
+						() -> assertThat(this.servers)
+							.anySatisfy((server) -> assertThat(server.send("KEYS", "*:moved:42"))
+								.asInstanceOf(InstanceOfAssertFactories.LIST)
+								.contains(storedKey)));
+			});
+		}
+		finally {
+			members.forEach((member) -> member.store().close());
+			clients.forEach(RedissonClient::shutdown);
+		}
 	}
 
 	@Test

@@ -26,7 +26,6 @@ import dev.distributedlock.autoconfigure.store.ConfiguredValues;
 import dev.distributedlock.autoconfigure.store.LockClient;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
-import dev.distributedlock.store.record.StoredNames;
 import dev.distributedlock.store.zookeeper.ZooKeeperLockStore;
 import dev.distributedlock.store.zookeeper.ZooKeeperLockStoreOptions;
 import org.apache.curator.framework.CuratorFramework;
@@ -98,7 +97,7 @@ public final class ZooKeeperLockStoreAutoConfiguration {
 	@Lazy
 	StoreAddress distributedLockStoreAddress(LockClient<CuratorFramework> client, DistributedLockProperties properties,
 			ZooKeeperLockStoreProperties zookeeperProperties) {
-		return () -> client.target() + ", root '" + options(properties, zookeeperProperties).root() + "'";
+		return () -> client.target() + ", root '" + options(properties, zookeeperProperties).path() + "'";
 	}
 
 	private static List<InetSocketAddress> servers(CuratorFramework client) {
@@ -115,10 +114,9 @@ public final class ZooKeeperLockStoreAutoConfiguration {
 	private static ZooKeeperLockStoreOptions options(DistributedLockProperties properties,
 			ZooKeeperLockStoreProperties zookeeperProperties) {
 		String root = zookeeperProperties.root();
-		String prefix = properties.keyPrefix();
 		return ConfiguredValues.use("distributed-lock.zookeeper.root", root,
-				() -> new ZooKeeperLockStoreOptions(prefix.isEmpty() ? root : root + '/' + StoredNames.escape(prefix),
-						zookeeperProperties.tokenOffset(), Objects.requireNonNullElse(properties.commandTimeout(),
+				() -> new ZooKeeperLockStoreOptions(root, properties.keyPrefix(), zookeeperProperties.tokenOffset(),
+						Objects.requireNonNullElse(properties.commandTimeout(),
 								ZooKeeperLockStoreOptions.defaults().commandTimeout())));
 	}
 

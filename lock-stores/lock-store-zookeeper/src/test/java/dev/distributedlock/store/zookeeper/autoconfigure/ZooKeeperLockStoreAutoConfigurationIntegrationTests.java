@@ -28,6 +28,7 @@ import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.store.zookeeper.ZooKeeperLockStore;
 import dev.distributedlock.testsupport.LibraryThreads;
+import dev.distributedlock.testsupport.SameLocks;
 import dev.distributedlock.testsupport.StartupFailure;
 import dev.distributedlock.testsupport.StoreMatrix;
 import org.apache.curator.framework.CuratorFramework;
@@ -39,6 +40,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.diagnostics.FailureAnalysis;
@@ -96,6 +99,19 @@ class ZooKeeperLockStoreAutoConfigurationIntegrationTests {
 			});
 		}
 		assertThat(used[0].getState()).isEqualTo(CuratorFrameworkState.STOPPED);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "lock, /distributed-lock/lock/locks/moved:42", "shop/eu, /distributed-lock/shop%2feu/locks/moved:42",
+			"'', /distributed-lock/locks/moved:42" })
+	void storeThatIsBuiltInCodeHasTheSameLocks(String keyPrefix, String storedKey) {
+		try (CuratorFramework client = client()) {
+			this.contexts.withPropertyValues("distributed-lock.key-prefix=" + keyPrefix).run((context) -> {
+				ZooKeeperLockStore store = new ZooKeeperLockStore(client);
+				SameLocks.verify(context, SameLocks.prefixed(store, keyPrefix),
+						() -> assertThat(client.checkExists().forPath(storedKey)).isNotNull());
+			});
+		}
 	}
 
 	@Test
