@@ -14,11 +14,12 @@
  * limitations under the License.
  */
 /**
- * Locks in Consul, using an agent's HTTP API. The key {@code <prefix>/locks/<key>}
- * contains the {@linkplain dev.distributedlock.store.record.RecordLockStore record} of a
- * lock while the lock is held or has waiters. Its
+ * Locks in Consul, using an agent's HTTP API. The key
+ * {@code <prefix>/<key-prefix>/locks/<key>} contains the
+ * {@linkplain dev.distributedlock.store.record.RecordLockStore record} of a lock while
+ * the lock is held or has waiters. Its
  * {@linkplain dev.distributedlock.store.record.WaitingRoom waiting room} is stored under
- * {@code <prefix>/waiters/<key>/}.
+ * {@code <prefix>/<key-prefix>/waiters/<key>/}.
  * <ul>
  * <li><b>Exclusion</b>: a transaction writes only if the key still has the expected
  * modify index.</li>

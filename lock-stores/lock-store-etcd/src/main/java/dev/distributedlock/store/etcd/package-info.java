@@ -15,11 +15,11 @@
  */
 /**
  * Locks in etcd, using a jetcd {@code Client} that can be shared with the application.
- * The key {@code <prefix>/locks/<key>} contains the
+ * The key {@code <prefix>/<key-prefix>/locks/<key>} contains the
  * {@linkplain dev.distributedlock.store.record.RecordLockStore record} of a lock while
  * the lock is held or has waiters. Its
  * {@linkplain dev.distributedlock.store.record.WaitingRoom waiting room} is stored under
- * {@code <prefix>/waiters/<key>/}.
+ * {@code <prefix>/<key-prefix>/waiters/<key>/}.
  * <ul>
  * <li><b>Exclusion</b>: a transaction writes only if the key still has the expected
  * modification revision.</li>

@@ -16,7 +16,7 @@
 /**
  * Locks in ZooKeeper, using a {@code CuratorFramework} that can be shared with the
  * application. Only Curator's connection is used, not its recipes or retries. The node
- * {@code <root>/locks/<key>} contains the
+ * {@code <root>/<key-prefix>/locks/<key>} contains the
  * {@linkplain dev.distributedlock.store.record.RecordLockStore record} of a lock while
  * the lock is held or has waiters. Its child {@code room} is the
  * {@linkplain dev.distributedlock.store.record.WaitingRoom waiting room}.
