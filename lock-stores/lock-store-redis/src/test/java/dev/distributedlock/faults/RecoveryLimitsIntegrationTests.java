@@ -55,8 +55,8 @@ class RecoveryLimitsIntegrationTests {
 	private static final String LONG_GRACE = "redis.recovery.grace-period=5m";
 
 	private static final String ACL = "on >secret resetkeys ~lock:* resetchannels &lock:* -@all +evalsha +eval "
-			+ "+script|load +get +getset +set +del +exists +zadd +zpopmin +zrange +zrem +pexpire +pttl +time +publish "
-			+ "+pubsub +subscribe +unsubscribe +ping";
+			+ "+script|load +get +getset +set +del +exists +zadd +zpopmin +zrange +zrem"
+			+ " +hget +hset +hdel +hgetall +pexpire +pttl +time +publish " + "+pubsub +subscribe +unsubscribe +ping";
 
 	@RegisterExtension
 	final Deployment deployment = new Deployment();

@@ -11,10 +11,46 @@ end
 local function release(KEYS, ARGV)
 	-- include release
 end
+-- Never called. A proxy may reject a script because of its text, and must then reject this one too.
+-- 'heartbeat' is left out, because locks work without recovery.
+local function others()
+	do
+		-- include many
+	end
+	do
+		-- include renew
+	end
+	do
+		-- include shorten
+	end
+	do
+		-- include raise
+	end
+	do
+		-- include reclaim
+	end
+	do
+		-- include holder
+	end
+	do
+		-- include describe
+	end
+	do
+		-- include revoke
+	end
+	do
+		-- include colocation
+	end
+	do
+		-- include mark
+	end
+end
 -- Redis checks for free memory only at the first write. The scripts do without a place in the queue if
 -- the other commands fail.
 redis.call('SET', KEYS[2], '1', 'PX', '1000')
 redis.call('PEXPIRE', queue, '1000')
+-- The scripts take a failed GET for a lock with several holders, which would hide the server's error.
+redis.call('GET', KEYS[2])
 -- A free lock needs other commands than one with a queue.
 take(KEYS, {'free', '1000', '1', '\n\n1', '\n0\nprobe'})
 redis.call('PEXPIRE', KEYS[2], '1000')
@@ -27,6 +63,12 @@ redis.call('PEXPIRE', KEYS[2], '1000')
 take(KEYS, {'other', '1000', '1', '\n\n1', '\n0\nprobe'})
 release(KEYS, {'probe\n', '0\nprobe\n'})
 redis.call('DEL', KEYS[2])
+-- The commands of shared locks and permits. The first HDEL proves that the field can be removed again.
+redis.call('HGET', KEYS[4], 'probe')
+redis.call('HGETALL', KEYS[4])
+redis.call('HDEL', KEYS[4], 'probe')
+redis.call('HSET', KEYS[4], 'probe', '1')
+redis.call('HDEL', KEYS[4], 'probe')
 local facts = {}
 if wanted == '1' then
 	for i, section in ipairs({'server', 'replication', 'memory'}) do

@@ -53,6 +53,12 @@ class LockScriptTests {
 		assertThat(script.text()).doesNotContain("--").doesNotContain("\n\n");
 	}
 
+	@ParameterizedTest
+	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "HEARTBEAT")
+	void proxyThatChecksTheTextSeesItInTheProbe(LockScript script) {
+		assertThat(LockScript.PROBE.text().lines()).containsAll(script.text().lines().toList());
+	}
+
 	@Test
 	void misspelledNamesAreFound() throws IOException {
 		String planted = LockScript.ACQUIRE.text()

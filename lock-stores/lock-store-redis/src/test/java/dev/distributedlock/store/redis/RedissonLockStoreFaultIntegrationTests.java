@@ -485,8 +485,8 @@ class RedissonLockStoreFaultIntegrationTests {
 
 	private RedissonClient userWith(String keys, String channels, String change) {
 		String all = "on >s3cret resetkeys " + keys + " resetchannels " + channels
-				+ " -@all +evalsha +eval +script|load"
-				+ " +get +getset +set +del +exists +zadd +zpopmin +zrange +zrem +pexpire +pttl +time +publish +pubsub +subscribe +unsubscribe"
+				+ " -@all +evalsha +eval +script|load" + " +get +getset +set +del +exists +zadd +zpopmin +zrange +zrem"
+				+ " +hget +hset +hdel +hgetall +pexpire +pttl +time +publish +pubsub +subscribe +unsubscribe"
 				+ " +ping " + change;
 		String[] command = ("ACL SETUSER app reset " + all.trim()).split(" ");
 		this.server.send(command);

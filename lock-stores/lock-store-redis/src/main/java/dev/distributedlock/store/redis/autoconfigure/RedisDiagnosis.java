@@ -46,6 +46,9 @@ final class RedisDiagnosis {
 
 	private static final String NEXT_STEP = ". Next step: ";
 
+	private static final String SCRIPTS = " If the server rejects a script, compare its features and permissions with "
+			+ Guides.URL + "reference/stores/redis.md#managed-services";
+
 	private static final int MAX_FOREIGN_TEXT = 120;
 
 	private RedisDiagnosis() {
@@ -228,7 +231,8 @@ final class RedisDiagnosis {
 		}
 		if (Causes.mention(failure, "Can't connect to servers")) {
 			return new Finding("none of the servers could be used.",
-					"Check 'spring.data.redis.*'. A cluster with a single node must know its address: set "
+					"Check that they are running, their host names, and 'spring.data.redis.*'. "
+							+ "A cluster with a single node must know its address: set "
 							+ "'cluster-announce-ip' on the server. If the log has NOPERM, grant the permissions in "
 							+ Guides.URL + "reference/stores/redis.md#server");
 		}
@@ -240,12 +244,13 @@ final class RedisDiagnosis {
 		int step = message.indexOf(NEXT_STEP);
 		if (step >= 0) {
 			return new Finding(message.substring(0, step) + ".",
-					StringUtils.capitalize(message.substring(step + NEXT_STEP.length())) + ".");
+					StringUtils.capitalize(message.substring(step + NEXT_STEP.length())) + "."
+							+ (message.contains("NOPERM") ? SCRIPTS : ""));
 		}
 		return new Finding(message + ".", message.contains("READONLY")
 				? "Connect to the master: check 'spring.data.redis.host' and 'spring.data.redis.port' (or "
 						+ "'spring.data.redis.url'). With Sentinel or a cluster, wait until the failover is complete."
-				: "Check the state of the server, and start the application again.");
+				: "Check the state of the server, and start the application again." + SCRIPTS);
 	}
 
 	/** Also matches the exceptions of both clients, either of which may be absent. */
