@@ -114,6 +114,21 @@ public final class RedisServer implements AutoCloseable {
 		return start(RedisVersion.REDIS_6, port, List.of(options));
 	}
 
+	/**
+	 * Starts a separate server on another loopback address, so that several servers can
+	 * have the same port.
+	 * @param host the address, such as {@code 127.0.0.2}
+	 * @param port the port
+	 * @param options additional options
+	 * @return the running server, to be closed
+	 */
+	public static RedisServer startAt(String host, int port, String... options) {
+		RedisServer server = new RedisServer(RedisVersion.REDIS_6, host, port, List.of(options),
+				new GuardedProcess("redis"));
+		server.launch();
+		return server;
+	}
+
 	private static RedisServer start(RedisVersion version, int port, List<String> options) {
 		RedisServer server = new RedisServer(version, HOST, port, options, new GuardedProcess("redis"));
 		server.launch();
@@ -263,8 +278,8 @@ public final class RedisServer implements AutoCloseable {
 		if (withFile) {
 			command.add(this.options.get(0));
 		}
-		command.addAll(
-				List.of("--port", Integer.toString(this.port), "--bind", HOST, "--dir", process().folder().toString()));
+		command.addAll(List.of("--port", Integer.toString(this.port), "--bind", this.host, "--dir",
+				process().folder().toString()));
 		if (!this.options.contains("--sentinel")) {
 			command.addAll(List.of("--save", "", "--appendonly", "no"));
 		}

@@ -45,6 +45,7 @@ import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import dev.distributedlock.internal.Internal;
 import org.redisson.Redisson;
 import org.redisson.client.NettyHook;
+import org.redisson.connection.AddressResolverGroupFactory;
 import org.redisson.connection.ConnectionListener;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -183,6 +184,7 @@ final class ArchitectureRules {
 			.or(JavaClass.Predicates.assignableTo(Throwable.class))
 			.or(JavaClass.Predicates.type(Redisson.class))
 			.or(JavaClass.Predicates.type(NettyHook.class))
+			.or(JavaClass.Predicates.type(AddressResolverGroupFactory.class))
 			.or(JavaClass.Predicates.type(ConnectionListener.class));
 		return ArchRuleDefinition.noClasses()
 			.that()

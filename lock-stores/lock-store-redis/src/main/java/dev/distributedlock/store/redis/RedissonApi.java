@@ -128,6 +128,10 @@ public final class RedissonApi {
 	public static RedissonClient create(Config config, Runnable onTimerThread) {
 		RedissonClient client = Redisson.create(config);
 		RedissonDemotedMaster.runOnTimer(client, onTimerThread);
+		if (config.isSentinelConfig()) {
+			// The scans, which read these addresses, start on the same thread.
+			RedissonDemotedMaster.runOnTimer(client, () -> RedissonDemotedMaster.rememberSentinels(client));
+		}
 		return client;
 	}
 

@@ -15,6 +15,8 @@
  */
 package dev.distributedlock.store.redis;
 
+import java.lang.reflect.Field;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
@@ -26,6 +28,8 @@ import org.redisson.client.protocol.RedisCommands;
 import org.redisson.connection.ConnectionManager;
 import org.redisson.connection.ConnectionsHolder;
 import org.redisson.connection.MasterSlaveEntry;
+import org.redisson.connection.SentinelConnectionManager;
+import org.redisson.misc.RedisURI;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +44,9 @@ final class RedissonDemotedMaster {
 
 	private static final Safeguard internals = new Safeguard(
 			"The internals of Redisson have changed: locks may fail after a failover until the connections are replaced, and a burst of commands may overflow the stack");
+
+	private static final Safeguard sentinels = new Safeguard(
+			"The internals of Redisson have changed: locks may not follow a failover unless the sentinels are configured by host name");
 
 	private RedissonDemotedMaster() {
 	}
@@ -92,6 +99,30 @@ final class RedissonDemotedMaster {
 		catch (RuntimeException | LinkageError ex) {
 			report("The state of the connection pool is unknown", ex);
 			return false;
+		}
+	}
+
+	/**
+	 * Makes a client return to its configured sentinels whenever it knows none that
+	 * responds. Redisson does that only for host names. With IP addresses, it would never
+	 * notice a failover if it has not discovered the sentinels at startup.
+	 */
+	@SuppressWarnings("unchecked")
+	static void rememberSentinels(RedissonClient client) {
+		try {
+			ConnectionManager connections = ((Redisson) client).getCommandExecutor().getConnectionManager();
+			Field field = SentinelConnectionManager.class.getDeclaredField("sentinelHosts");
+			field.setAccessible(true);
+			Set<RedisURI> remembered = (Set<RedisURI>) field.get(connections);
+			for (String address : client.getConfig().useSentinelServers().getSentinelAddresses()) {
+				RedisURI uri = new RedisURI(address);
+				// Applies the application's NatMapper.
+				remembered.add(connections.getServiceManager()
+					.toURI(uri.getScheme(), uri.getHost(), Integer.toString(uri.getPort())));
+			}
+		}
+		catch (ReflectiveOperationException | RuntimeException | LinkageError ex) {
+			sentinels.failed(ex);
 		}
 	}
 

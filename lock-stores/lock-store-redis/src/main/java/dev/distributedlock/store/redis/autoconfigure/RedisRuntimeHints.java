@@ -43,6 +43,9 @@ final class RedisRuntimeHints implements RuntimeHintsRegistrar {
 		hints.reflection()
 			.registerTypeIfPresent(classes, getClass().getPackageName() + ".RedissonLockConfig",
 					MemberCategory.INVOKE_PUBLIC_METHODS);
+		hints.reflection()
+			.registerTypeIfPresent(classes, "org.redisson.connection.SentinelConnectionManager",
+					(type) -> type.withField("sentinelHosts"));
 		Stream.of("org.redisson.config.NameMapper", "org.redisson.api.NameMapper")
 			.filter((type) -> ClassUtils.isPresent(type, classes))
 			.map(TypeReference::of)
