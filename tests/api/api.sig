@@ -561,6 +561,7 @@ public final class dev.distributedlock.fencing.jdbc.JdbcFencingGuard implements 
   public dev.distributedlock.fencing.jdbc.JdbcFencingGuard(javax.sql.DataSource, java.lang.String);
   public static final java.lang.String DEFAULT_TABLE = "lock_fence";
   public void check(dev.distributedlock.fencing.FencingToken);
+  public void verifyKey() throws java.sql.SQLException;
 }
 
 public class dev.distributedlock.idempotency.IdempotencyMismatchException extends dev.distributedlock.DistributedLockException {
@@ -849,6 +850,7 @@ public final class dev.distributedlock.store.consul.ConsulLockStore extends dev.
 
 public final class dev.distributedlock.store.consul.ConsulLockStoreOptions extends java.lang.Record {
   public dev.distributedlock.store.consul.ConsulLockStoreOptions(java.lang.String, java.lang.String, java.time.Duration, long);
+  public dev.distributedlock.store.consul.ConsulLockStoreOptions(java.lang.String, java.time.Duration, long);
   public final boolean equals(java.lang.Object);
   public final int hashCode();
   public final java.lang.String toString();
@@ -871,9 +873,10 @@ public final class dev.distributedlock.store.etcd.EtcdLockStore extends dev.dist
 
 public final class dev.distributedlock.store.etcd.EtcdLockStoreOptions extends java.lang.Record {
   public dev.distributedlock.store.etcd.EtcdLockStoreOptions withCommandTimeout(java.time.Duration);
-  public dev.distributedlock.store.etcd.EtcdLockStoreOptions withPrefix(java.lang.String, java.lang.String);
+  public dev.distributedlock.store.etcd.EtcdLockStoreOptions withPrefix(java.lang.String);
   public dev.distributedlock.store.etcd.EtcdLockStoreOptions withTokenOffset(long);
   public dev.distributedlock.store.etcd.EtcdLockStoreOptions(java.lang.String, java.lang.String, java.time.Duration, long);
+  public dev.distributedlock.store.etcd.EtcdLockStoreOptions(java.lang.String, java.time.Duration, long);
   public final boolean equals(java.lang.Object);
   public final int hashCode();
   public final java.lang.String toString();
@@ -1531,9 +1534,10 @@ public final class dev.distributedlock.store.zookeeper.ZooKeeperLockStore extend
 
 public final class dev.distributedlock.store.zookeeper.ZooKeeperLockStoreOptions extends java.lang.Record {
   public dev.distributedlock.store.zookeeper.ZooKeeperLockStoreOptions withCommandTimeout(java.time.Duration);
-  public dev.distributedlock.store.zookeeper.ZooKeeperLockStoreOptions withRoot(java.lang.String, java.lang.String);
+  public dev.distributedlock.store.zookeeper.ZooKeeperLockStoreOptions withRoot(java.lang.String);
   public dev.distributedlock.store.zookeeper.ZooKeeperLockStoreOptions withTokenOffset(long);
   public dev.distributedlock.store.zookeeper.ZooKeeperLockStoreOptions(java.lang.String, java.lang.String, long, java.time.Duration);
+  public dev.distributedlock.store.zookeeper.ZooKeeperLockStoreOptions(java.lang.String, long, java.time.Duration);
   public final boolean equals(java.lang.Object);
   public final int hashCode();
   public final java.lang.String toString();

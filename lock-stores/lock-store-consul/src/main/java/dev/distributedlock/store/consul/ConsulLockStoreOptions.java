@@ -46,6 +46,16 @@ public record ConsulLockStoreOptions(String prefix, String keyPrefix, Duration c
 	}
 
 	/**
+	 * Creates options with the default key prefix.
+	 * @param prefix the prefix for all keys
+	 * @param commandTimeout how long to wait for a response
+	 * @param tokenOffset an offset added to each fencing token
+	 */
+	public ConsulLockStoreOptions(String prefix, Duration commandTimeout, long tokenOffset) {
+		this(prefix, LockStore.DEFAULT_KEY_PREFIX, commandTimeout, tokenOffset);
+	}
+
+	/**
 	 * Escapes a string for use in a key. Some versions of Consul read only keys without
 	 * {@code :} and {@code %}.
 	 * @param text the string to escape
@@ -61,7 +71,7 @@ public record ConsulLockStoreOptions(String prefix, String keyPrefix, Duration c
 	 * @return the options
 	 */
 	public static ConsulLockStoreOptions defaults() {
-		return new ConsulLockStoreOptions("distributed-lock", LockStore.DEFAULT_KEY_PREFIX, Duration.ofSeconds(2), 0);
+		return new ConsulLockStoreOptions("distributed-lock", Duration.ofSeconds(2), 0);
 	}
 
 	/**

@@ -58,7 +58,7 @@ public final class EtcdLockStore extends RecordLockStore {
 					.commandTimeout(options.commandTimeout()),
 				options.tokenOffset());
 		this.copyWithKeyPrefix = (keyPrefix) -> new EtcdLockStore(client,
-				options.withPrefix(options.prefix(), keyPrefix));
+				new EtcdLockStoreOptions(options.prefix(), keyPrefix, options.commandTimeout(), options.tokenOffset()));
 	}
 
 	/** {@inheritDoc} This store is closed. */

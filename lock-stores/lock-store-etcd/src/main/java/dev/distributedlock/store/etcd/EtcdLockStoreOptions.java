@@ -54,21 +54,30 @@ public record EtcdLockStoreOptions(String prefix, String keyPrefix, Duration com
 	}
 
 	/**
+	 * Creates options with the default key prefix.
+	 * @param prefix the prefix for all keys
+	 * @param commandTimeout how long to wait for a response
+	 * @param tokenOffset an offset added to each fencing token
+	 */
+	public EtcdLockStoreOptions(String prefix, Duration commandTimeout, long tokenOffset) {
+		this(prefix, LockStore.DEFAULT_KEY_PREFIX, commandTimeout, tokenOffset);
+	}
+
+	/**
 	 * Returns the default options.
 	 * @return the options
 	 */
 	public static EtcdLockStoreOptions defaults() {
-		return new EtcdLockStoreOptions(DEFAULT_PREFIX, LockStore.DEFAULT_KEY_PREFIX, Duration.ofSeconds(2), 0);
+		return new EtcdLockStoreOptions(DEFAULT_PREFIX, Duration.ofSeconds(2), 0);
 	}
 
 	/**
-	 * Returns a copy with the given prefix and key prefix.
+	 * Returns a copy with the given prefix, which the key prefix follows.
 	 * @param prefix the prefix for all keys
-	 * @param keyPrefix the key prefix that follows it, or an empty string for none
 	 * @return the options
 	 */
-	public EtcdLockStoreOptions withPrefix(String prefix, String keyPrefix) {
-		return new EtcdLockStoreOptions(prefix, keyPrefix, this.commandTimeout, this.tokenOffset);
+	public EtcdLockStoreOptions withPrefix(String prefix) {
+		return new EtcdLockStoreOptions(prefix, this.keyPrefix, this.commandTimeout, this.tokenOffset);
 	}
 
 	/**

@@ -57,8 +57,8 @@ public final class ZooKeeperLockStore extends RecordLockStore {
 					.defaultLease(DEFAULT_LEASE)
 					.commandTimeout(options.commandTimeout()),
 				options.tokenOffset());
-		this.copyWithKeyPrefix = (keyPrefix) -> new ZooKeeperLockStore(client,
-				options.withRoot(options.root(), keyPrefix));
+		this.copyWithKeyPrefix = (keyPrefix) -> new ZooKeeperLockStore(client, new ZooKeeperLockStoreOptions(
+				options.root(), keyPrefix, options.tokenOffset(), options.commandTimeout()));
 	}
 
 	/** {@inheritDoc} This store is closed. */

@@ -56,21 +56,30 @@ public record ZooKeeperLockStoreOptions(String root, String keyPrefix, long toke
 	}
 
 	/**
+	 * Creates options with the default key prefix.
+	 * @param root the parent of all nodes
+	 * @param tokenOffset an offset added to each fencing token
+	 * @param commandTimeout how long to wait for a response
+	 */
+	public ZooKeeperLockStoreOptions(String root, long tokenOffset, Duration commandTimeout) {
+		this(root, LockStore.DEFAULT_KEY_PREFIX, tokenOffset, commandTimeout);
+	}
+
+	/**
 	 * Returns the default options.
 	 * @return the options
 	 */
 	public static ZooKeeperLockStoreOptions defaults() {
-		return new ZooKeeperLockStoreOptions(DEFAULT_ROOT, LockStore.DEFAULT_KEY_PREFIX, 0, Duration.ofSeconds(2));
+		return new ZooKeeperLockStoreOptions(DEFAULT_ROOT, 0, Duration.ofSeconds(2));
 	}
 
 	/**
-	 * Returns a copy with the given root and key prefix.
+	 * Returns a copy with the given root, which the key prefix follows.
 	 * @param root the parent of all nodes
-	 * @param keyPrefix the key prefix that follows it, or an empty string for none
 	 * @return the options
 	 */
-	public ZooKeeperLockStoreOptions withRoot(String root, String keyPrefix) {
-		return new ZooKeeperLockStoreOptions(root, keyPrefix, this.tokenOffset, this.commandTimeout);
+	public ZooKeeperLockStoreOptions withRoot(String root) {
+		return new ZooKeeperLockStoreOptions(root, this.keyPrefix, this.tokenOffset, this.commandTimeout);
 	}
 
 	/**

@@ -92,9 +92,8 @@ class ZooKeeperLockStoreIntegrationTests extends RecordStoreContract
 		LockKey key = newKey();
 		try (CuratorFramework client = ZooKeeperServers.client(server.getConnectString(), 10_000);
 				LockStore store = new ZooKeeperLockStore(client,
-						ZooKeeperLockStoreOptions.defaults()
-							.withRoot(this.prefix, "")
-							.withCommandTimeout(awaitTimeout()))) {
+						ZooKeeperLockStoreOptions.defaults().withRoot(this.prefix).withCommandTimeout(awaitTimeout()))
+					.withKeyPrefix("")) {
 			await(store
 				.acquire(new AcquireCommand(key, "owner", "instance", LONG, /* waiting= */ false)));
 			client.getZookeeperClient().getZooKeeper().getTestable().injectSessionExpiration();
