@@ -17,17 +17,18 @@ package dev.distributedlock.internal.jdbc;
 
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Types;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +37,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TableLayout {
 
-	private static final Set<Integer> TIMES = Set.of(Types.DATE, Types.TIME, Types.TIMESTAMP,
-			Types.TIMESTAMP_WITH_TIMEZONE);
+	private static final Pattern CLOCK = Pattern.compile("current_(date|time|timestamp)|cur(date|time)|now|"
+			+ "localtime\\w*|sys(utc)?(date|time)\\w*|get(utc)?date|(utc|unix)_(date|time|timestamp)");
+
+	private static final Pattern NON_WORD = Pattern.compile("\\W+");
 
 	private final String table;
 
@@ -45,7 +48,8 @@ public final class TableLayout {
 
 	private final Map<String, Set<String>> uniqueKeys = new TreeMap<>();
 
-	private final Set<String> times = new HashSet<>();
+	/** The default of each column, or the expression that generates it. */
+	private final Map<String, String> expressions = new HashMap<>();
 
 	private @Nullable String autoIncrement;
 
@@ -85,13 +89,33 @@ public final class TableLayout {
 				}
 			}
 		}
+		if (layout.mySql && layout.uniqueKeys().stream().anyMatch((key) -> key.size() > 1)) {
+			layout.addGeneratedColumns(connection, name);
+		}
 		return Optional.of(layout);
 	}
 
-	private void addColumn(ResultSet row) throws SQLException {
-		if (TIMES.contains(row.getInt("DATA_TYPE"))) {
-			this.times.add(column(row));
+	private void addGeneratedColumns(Connection connection, TableName name) throws SQLException {
+		try (PreparedStatement query = connection.prepareStatement("select column_name, generation_expression from "
+				+ "information_schema.columns where table_schema=? and table_name=? and generation_expression<>''")) {
+			query.setString(1, name.schema());
+			query.setString(2, name.name());
+			try (ResultSet row = query.executeQuery()) {
+				while (row.next()) {
+					String column = column(row);
+					this.expressions.put(column, row.getString(2));
+					// MariaDB adds it to the keys of a versioned table. It is the same in
+					// all current rows.
+					if ("ROW END".equals(row.getString(2))) {
+						uniqueKeys().forEach((key) -> key.remove(column));
+					}
+				}
+			}
 		}
+	}
+
+	private void addColumn(ResultSet row) throws SQLException {
+		this.expressions.put(column(row), String.valueOf(row.getString("COLUMN_DEF")));
 		if ("YES".equals(row.getString("IS_AUTOINCREMENT"))) {
 			this.autoIncrement = column(row);
 		}
@@ -105,9 +129,14 @@ public final class TableLayout {
 		return this.uniqueKeys.values();
 	}
 
-	/** Returns whether a column has another value in a row that is inserted later. */
-	boolean changes(String column) {
-		return this.times.contains(column) || column.equals(this.autoIncrement);
+	/**
+	 * Returns whether a column has another value in a row that is inserted later.
+	 * @param changing the columns for which that is known
+	 */
+	boolean changes(String column, Set<String> changing) {
+		return changing.contains(column) || column.equals(this.autoIncrement)
+				|| NON_WORD.splitAsStream(this.expressions.getOrDefault(column, "").toLowerCase(Locale.ROOT))
+					.anyMatch((word) -> changing.contains(word) || CLOCK.matcher(word).matches());
 	}
 
 	/**

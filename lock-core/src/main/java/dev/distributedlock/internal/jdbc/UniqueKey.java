@@ -20,7 +20,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
 import java.sql.Statement;
-import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 
@@ -70,7 +69,9 @@ public record UniqueKey(String table, String column, Set<String> changing) {
 			repair = unknown(ex.getMessage());
 		}
 		if (repair.isPresent()) {
-			throw new SQLException(missing() + ". To repair it, delete any duplicates, and run: " + repair.get() + ";",
+			throw new SQLException(
+					missing() + ". It must have no duplicates, and no partitions by another column. To repair it, run: "
+							+ repair.get() + ";",
 					UNFIT_TABLE);
 		}
 	}
@@ -108,8 +109,7 @@ public record UniqueKey(String table, String column, Set<String> changing) {
 		}
 		for (Set<String> key : layout.uniqueKeys()) {
 			// A tenant, or a partition number that is computed from the key, is harmless.
-			if (key.contains(this.column) && Collections.disjoint(key, this.changing)
-					&& key.stream().noneMatch(layout::changes)) {
+			if (key.contains(this.column) && key.stream().noneMatch((other) -> layout.changes(other, this.changing))) {
 				logger.warn(
 						"In the table {}, '{}' is unique only together with other columns: {}. If they can differ for "
 								+ "one '{}', or are null, the table does not keep its guarantee. Next step: {}",

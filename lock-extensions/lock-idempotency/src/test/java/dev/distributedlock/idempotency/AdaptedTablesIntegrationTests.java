@@ -124,6 +124,24 @@ class AdaptedTablesIntegrationTests {
 		assertWorksAfterRepairs(1);
 	}
 
+	@Test
+	void keyWithAColumnThatIsGeneratedFromTheExpiryIsRefused() {
+		schema(Database.MYSQL).create().run("""
+				alter table idempotent_answer add expiry_day int as (expires_at div 86400000) stored,
+				    drop primary key, add primary key (id, expiry_day)""");
+		assertWorksAfterRepairs(1);
+	}
+
+	@Test
+	void systemVersioningIsRefusedOnlyForTheLockTable(CapturedOutput output) {
+		schema(Database.MARIADB).create().run("""
+				alter table distributed_lock add system versioning;
+				alter table idempotent_answer add s timestamp(6) as row start, add e timestamp(6) as row end,
+				    add period for system_time (s, e), add system versioning""");
+		assertWorksAfterRepairs(1);
+		assertThat(output).doesNotContain(DOUBT);
+	}
+
 	private void assertWorksAfterRepairs(int repairs) {
 		for (int i = 0; i < repairs; i++) {
 			this.schema.application().run((context) -> repair(StartupFailure.analysis(context).getDescription()));
@@ -245,7 +263,7 @@ class AdaptedTablesIntegrationTests {
 	void keyWithAColumnThatMayBeConstantIsOnlyAWarning(CapturedOutput output) {
 		schema(Database.MYSQL).create()
 			.runForEach(
-					"alter table {table} add shop int not null default 1, drop primary key, add primary key ({key}, shop)");
+					"alter table {table} add deleted date not null default '1970-01-01', drop primary key, add primary key ({key}, deleted)");
 		assertWorks();
 		assertThat(output.getAll().split(DOUBT, -1)).hasSize(AdaptedSchema.TABLES.size() + 1);
 	}
@@ -254,9 +272,10 @@ class AdaptedTablesIntegrationTests {
 	void surrogateKeysAndTriggersAreAcceptedWhereTheyHideNoToken() {
 		schema(Database.MYSQL).create()
 			.run("""
-					alter table idempotent_answer drop primary key, add unique (id), add n bigint auto_increment primary key;
-					alter table lock_fence drop primary key, add unique (lock_key), add n bigint auto_increment primary key;
-					create table audit (n bigint auto_increment primary key, id varchar(64));
+						alter table idempotent_answer drop primary key, add unique (id), add n bigint auto_increment primary key;
+						alter table lock_fence drop primary key, add unique (lock_key), add n bigint auto_increment primary key;
+						create table audit (n bigint auto_increment primary key, id varchar(64));
+						create trigger inserted after insert on distributed_lock for each row insert into audit(id) values (new.id);
 					create trigger deleted after delete on distributed_lock for each row insert into audit(id) values (old.id)""");
 		assertWorks();
 	}

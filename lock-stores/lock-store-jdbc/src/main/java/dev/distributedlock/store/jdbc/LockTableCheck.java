@@ -19,6 +19,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -30,6 +31,7 @@ import dev.distributedlock.internal.jdbc.TableLayout;
 import dev.distributedlock.internal.jdbc.TableName;
 import dev.distributedlock.internal.jdbc.UniqueKey;
 import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.LockStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +42,8 @@ import org.slf4j.LoggerFactory;
 final class LockTableCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(LockTableCheck.class);
+
+	private static final String OWNER = "probe";
 
 	private final LockTable table;
 
@@ -85,20 +89,18 @@ final class LockTableCheck {
 		}
 	}
 
-	/** Grants and releases a lock, first in a new row and then in the existing one. */
 	private void checkTokens(Connection connection) throws SQLException {
-		LockKey lock = LockKey.of("probe").with(UUID.randomUUID().toString());
-		String id = NameCodec.id(lock);
+		AcquireCommand command = new AcquireCommand(LockKey.of("probe").with(UUID.randomUUID().toString()), OWNER,
+				OWNER, Duration.ofMinutes(5), /* waiting= */ false);
+		String id = NameCodec.id(command.key());
 		try {
-			for (int round = 0; round < 2; round++) {
-				OptionalLong token = grant(connection, lock);
-				// The keys of a view are not in the metadata.
-				if (round == 0 && token.isPresent() && grant(connection, lock).orElse(0) > token.getAsLong()) {
-					throw refuse(this.key.missing());
-				}
-				if (token.isEmpty() || !this.table.release(connection, id, "probe", token.getAsLong())) {
-					throw refuse(LockTable.NO_TOKEN + ". " + repair(connection));
-				}
+			boolean returned = returnsTokens(connection, command, id);
+			// The keys of a view are not in the metadata.
+			if (hasSeveralRows(connection, id)) {
+				throw refuse(this.key.missing());
+			}
+			if (!returned) {
+				throw refuse(LockTable.NO_TOKEN + ". " + repair(connection));
 			}
 			this.tokens = Tokens.RETURNED;
 		}
@@ -107,17 +109,40 @@ final class LockTableCheck {
 		}
 	}
 
-	private OptionalLong grant(Connection connection, LockKey lock) throws SQLException {
+	/**
+	 * Attempts a lock without a row, then while it is held, and then after its release.
+	 */
+	private boolean returnsTokens(Connection connection, AcquireCommand command, String id) throws SQLException {
 		try {
-			return this.table.grant(connection, new AcquireCommand(lock, "probe", "probe", Duration.ofMinutes(5),
-					/* waiting= */ false), NameCodec.id(lock));
+			// An insert trigger hides this token, but the store then reads the new row.
+			long first = this.table.grant(connection, command, id).orElse(LockStore.ANY_GRANT);
+			if (this.table.grant(connection, command, id).isPresent()
+					|| !this.table.release(connection, id, OWNER, first)) {
+				return false;
+			}
+			OptionalLong second = this.table.grant(connection, command, id);
+			return second.isPresent() && this.table.release(connection, id, OWNER, second.getAsLong());
 		}
 		catch (SQLException ex) {
 			if (!UniqueKey.UNFIT_TABLE.equals(ex.getSQLState())) {
 				throw ex;
 			}
-			return OptionalLong.empty();
+			return false;
 		}
+	}
+
+	private boolean hasSeveralRows(Connection connection, String id) throws SQLException {
+		try (PreparedStatement query = prepare(connection, "select id from {table} where id=? for update")) {
+			query.setString(1, id);
+			try (ResultSet row = query.executeQuery()) {
+				row.next();
+				return row.next();
+			}
+		}
+	}
+
+	private PreparedStatement prepare(Connection connection, String template) throws SQLException {
+		return this.table.limited(connection.prepareStatement(this.table.resolve(template)));
 	}
 
 	private SQLException refuse(String reason) {
@@ -131,11 +156,23 @@ final class LockTableCheck {
 			return "It returns the auto-increment column instead. To repair the table, run: " + layout.restoreKey("id")
 					+ ";";
 		}
+		if (isVersioned(connection)) {
+			return "The table is system-versioned. To repair it, run: alter table " + this.key.table()
+					+ " drop system versioning;";
+		}
 		String drops = dropTriggers(connection);
 		return drops.isEmpty()
-				? "As an administrator, find the table's triggers with 'show triggers', and remove them with 'drop trigger'. "
+				? "As an administrator, find the table's update triggers with 'show triggers', and remove them with 'drop trigger'. "
 						+ "The table must have no auto-increment column, and a proxy must support last_insert_id(expr)"
 				: "A trigger resets it. To repair the table, run: " + drops;
+	}
+
+	private boolean isVersioned(Connection connection) throws SQLException {
+		try (Statement statement = connection.createStatement();
+				ResultSet row = statement
+					.executeQuery(ServerChecks.describe(connection, "table_type", this.key.table()))) {
+			return row.next() && "SYSTEM VERSIONED".equals(row.getString(1));
+		}
 	}
 
 	/** Only a user with the trigger privilege sees them. */
@@ -143,7 +180,7 @@ final class LockTableCheck {
 		TableName name = TableName.of(connection, this.key.table());
 		try (PreparedStatement query = connection
 			.prepareStatement("select trigger_name from information_schema.triggers "
-					+ "where event_object_schema=? and event_object_table=? and event_manipulation<>'DELETE'")) {
+					+ "where event_object_schema=? and event_object_table=? and event_manipulation='UPDATE'")) {
 			query.setString(1, name.schema());
 			query.setString(2, name.name());
 			StringJoiner drops = new StringJoiner(" ");
@@ -157,8 +194,7 @@ final class LockTableCheck {
 	}
 
 	private void delete(Connection connection, String id) {
-		try (PreparedStatement statement = this.table
-			.limited(connection.prepareStatement(this.table.resolve("delete from {table} where id=?")))) {
+		try (PreparedStatement statement = prepare(connection, "delete from {table} where id=?")) {
 			statement.setString(1, id);
 			statement.executeUpdate();
 		}
