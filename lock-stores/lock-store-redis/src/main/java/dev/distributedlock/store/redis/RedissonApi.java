@@ -17,17 +17,20 @@ package dev.distributedlock.store.redis;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.net.UnknownHostException;
 import java.util.Objects;
 import java.util.stream.Stream;
 
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
 
+import dev.distributedlock.internal.Causes;
 import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.Nullable;
 import org.redisson.Redisson;
 import org.redisson.api.RScript.ReturnType;
 import org.redisson.api.RedissonClient;
+import org.redisson.client.RedisConnectionException;
 import org.redisson.config.BaseConfig;
 import org.redisson.config.Config;
 import org.redisson.config.CredentialsResolver;
@@ -126,13 +129,33 @@ public final class RedissonApi {
 	 * @return the client
 	 */
 	public static RedissonClient create(Config config, Runnable onTimerThread) {
-		RedissonClient client = Redisson.create(config);
+		RedissonClient client = connect(config);
 		RedissonDemotedMaster.runOnTimer(client, onTimerThread);
 		if (config.isSentinelConfig()) {
 			// The scans, which read these addresses, start on the same thread.
 			RedissonDemotedMaster.runOnTimer(client, () -> RedissonDemotedMaster.rememberSentinels(client));
 		}
 		return client;
+	}
+
+	/**
+	 * Redisson stops discovering sentinels at the first node whose name has no address,
+	 * and then finds too few. Only in that case is its check skipped: otherwise, it
+	 * rejects a sentinel that is alone, and may have another master than the running
+	 * instances.
+	 */
+	private static RedissonClient connect(Config config) {
+		try {
+			return Redisson.create(config);
+		}
+		catch (RedisConnectionException ex) {
+			if (!Causes.mention(ex, "checkSentinelsList") || !(ex.getCause() instanceof UnknownHostException)) {
+				throw ex;
+			}
+			Config lenient = new Config(config);
+			lenient.useSentinelServers().setCheckSentinelsList(false);
+			return Redisson.create(lenient);
+		}
 	}
 
 	/** Returns the mapper that a client with the given configuration uses. */

@@ -20,6 +20,7 @@ import java.net.SocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
@@ -41,9 +42,13 @@ import org.redisson.connection.AddressResolverGroupFactory;
 /**
  * Resolves a host name to the same address for as long as the name has that address and a
  * connection to it works. When Redisson monitors a name, it compares only the first
- * address. It would replace all connections whenever DNS changes their order.
+ * address. It would replace all connections whenever DNS changes their order. That
+ * address is also used while DNS is slow or failing, because each scan for the master
+ * waits for all names.
  */
 final class RedissonStableAddresses implements AddressResolverGroupFactory, NettyHook {
+
+	private static final long SLOW_LOOKUP_MILLIS = 500;
 
 	private final AddressResolverGroupFactory resolvers;
 
@@ -82,6 +87,14 @@ final class RedissonStableAddresses implements AddressResolverGroupFactory, Nett
 	private InetSocketAddress choose(InetSocketAddress name, List<InetSocketAddress> addresses) {
 		return this.chosen.merge(name, addresses.get(0),
 				(last, first) -> (addresses.contains(last) && this.working.containsValue(last)) ? last : first);
+	}
+
+	/** Completes a lookup with the previous address, if a connection to it works. */
+	private void keepAddress(InetSocketAddress name, Promise<InetSocketAddress> result) {
+		InetSocketAddress last = this.chosen.get(name);
+		if (last != null && this.working.containsValue(last)) {
+			result.trySuccess(last);
+		}
 	}
 
 	@Override
@@ -126,11 +139,15 @@ final class RedissonStableAddresses implements AddressResolverGroupFactory, Nett
 		@Override
 		protected void doResolve(InetSocketAddress name, Promise<InetSocketAddress> result) {
 			Future<List<InetSocketAddress>> addresses = this.delegate.resolveAll(name);
+			Future<?> timeout = executor().schedule(() -> keepAddress(name, result), SLOW_LOOKUP_MILLIS,
+					TimeUnit.MILLISECONDS);
 			Future<?> ignored = addresses.addListener((done) -> {
+				timeout.cancel(false);
 				if (addresses.isSuccess()) {
 					result.trySuccess(choose(name, addresses.getNow()));
 				}
 				else {
+					keepAddress(name, result);
 					result.tryFailure(addresses.cause());
 				}
 			});

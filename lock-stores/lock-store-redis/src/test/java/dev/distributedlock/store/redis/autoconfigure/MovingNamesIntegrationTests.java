@@ -115,6 +115,17 @@ class MovingNamesIntegrationTests {
 		NamedServers.awaitLocksOn(further, locks);
 	}
 
+	@Test
+	void locksFollowAFailoverWhileDnsIsUnavailable() {
+		LockRegistry locks = this.servers.instance(this.client);
+		this.servers.awaitLookups(4);
+		this.servers.point("primary.test");
+		this.servers.point("reader.test");
+		this.master.send("REPLICAOF", this.replica.host(), Integer.toString(this.port));
+		this.replica.send("REPLICAOF", "NO", "ONE");
+		NamedServers.awaitLocksOn(this.replica, locks);
+	}
+
 	private void awaitReplication(RedisServer server) {
 		this.master.send("SET", "marker", "1");
 		NamedServers.await("the replication").until(() -> server.send("GET", "marker") != null);

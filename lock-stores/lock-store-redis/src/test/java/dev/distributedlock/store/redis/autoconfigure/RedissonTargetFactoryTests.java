@@ -127,7 +127,7 @@ class RedissonTargetFactoryTests {
 		assertThat(servers.getSentinelUsername()).isEqualTo("sentinel-user");
 		assertThat(servers.getSentinelPassword()).isEqualTo("sentinel");
 		assertThat(target.config().getPassword()).isEqualTo("data");
-		assertThat(servers.isCheckSentinelsList()).isFalse();
+		assertThat(servers.isCheckSentinelsList()).isTrue();
 		assertThat(servers.isSentinelsDiscovery()).isTrue();
 		assertThat(servers.getReadMode()).isEqualTo(ReadMode.MASTER);
 		assertThat(servers.getMasterConnectionPoolSize()).isEqualTo(8);

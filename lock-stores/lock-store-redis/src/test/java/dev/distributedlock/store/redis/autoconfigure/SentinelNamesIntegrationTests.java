@@ -29,6 +29,7 @@ import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * Tests instances that start while Redisson cannot discover the sentinels.
@@ -97,6 +98,19 @@ class SentinelNamesIntegrationTests {
 		NamedServers.awaitLocksOn(this.master, this.servers.instance(client));
 		assertThat(client.getConfig().useSentinelServers().isCheckSentinelsList()).isTrue();
 		assertThat(client.getConfig().useSentinelServers().getSentinelAddresses()).containsExactly(addresses);
+	}
+
+	/** It may have started afresh, with a master of its own. */
+	@Test
+	void instanceDoesNotTrustASentinelThatKnowsNoOther() {
+		replica("127.0.0.1");
+		Config config = this.servers.config().setLazyInitialization(true);
+		RedisServer otherMaster = this.servers.add(RedisServer.start());
+		RedisServer alone = this.servers.add(RedisServer.startWithFile(RedisServer.freePort(),
+				"sentinel monitor main 127.0.0.1 " + otherMaster.port() + " 2\n", "--sentinel"));
+		config.useSentinelServers().setMasterName("main").addSentinelAddress(alone.url(), sentinel("").url());
+		assertThatException().isThrownBy(() -> this.servers.instance(this.servers.client(config)))
+			.withStackTraceContaining("checkSentinelsList");
 	}
 
 	private LockRegistry instance(String... sentinels) {
