@@ -32,9 +32,12 @@ import dev.distributedlock.store.jdbc.autoconfigure.JdbcLockStoreProperties.Conn
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.mockito.BDDMockito;
+import org.mockito.Mockito;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.boot.jdbc.metadata.HikariDataSourcePoolMetadata;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -105,6 +108,25 @@ class LockDataSourceTests {
 			druid.setUrl("jdbc:postgresql://db/shop");
 			druid.setPassword("secret");
 			assertThat(((ChangingSettings) locks(druid, Connections.OWN).source()).idleTimeout()).isEmpty();
+		}
+	}
+
+	@Test
+	void storeFollowsAnotherPoolIfAProviderReportsItsConnections() throws SQLException {
+		try (DruidDataSource druid = new DruidDataSource()) {
+			druid.setUrl("jdbc:h2:mem:");
+			druid.setPassword("secret");
+			DataSourcePoolMetadata counts = Mockito.mock();
+			BDDMockito.given(counts.getMin()).will((call) -> druid.getMinIdle());
+			BDDMockito.given(counts.getActive()).will((call) -> druid.getActiveCount());
+			BDDMockito.given(counts.getIdle()).will((call) -> druid.getPoolingCount());
+			ChangingSettings locks = (ChangingSettings) LockDataSource.of(druid, Connections.OWN, (pool) -> counts)
+				.source();
+			assertThat(locks.idleTimeout()).isPresent();
+			druid.getConnection().close();
+			assertThat(locks.isPoolEmpty()).isFalse();
+			druid.shrink();
+			assertThat(locks.isPoolEmpty()).isTrue();
 		}
 	}
 
