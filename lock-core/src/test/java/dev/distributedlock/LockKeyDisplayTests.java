@@ -15,7 +15,12 @@
  */
 package dev.distributedlock;
 
+import java.security.Security;
+
+import javax.crypto.Mac;
+
 import dev.distributedlock.internal.Sha256;
+import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +44,20 @@ class LockKeyDisplayTests {
 		assertThat(LockKeyDisplay.FINGERPRINT.text(KEY)).isEqualTo("sha256/4dc66472");
 		assertThat(LockKeyDisplay.FINGERPRINT.describe("orders", KEY)).isEqualTo("'orders' (key sha256/4dc66472)");
 		assertThat(LockKeyDisplay.PLAIN.text(KEY)).isEqualTo("orders:42");
+	}
+
+	/** Its HMAC cannot be cloned. */
+	@Test
+	void fingerprintIsTheSameWithBouncyCastle() throws Exception {
+		Security.insertProviderAt(new BouncyCastleProvider(), 1);
+		try {
+			assertThat(Mac.getInstance("HmacSHA256").getProvider()).isInstanceOf(BouncyCastleProvider.class);
+			Sha256.useSecret("planned by test");
+			assertThat(LockKeyDisplay.FINGERPRINT.text(KEY)).isEqualTo("sha256/4dc66472");
+		}
+		finally {
+			Security.removeProvider(BouncyCastleProvider.PROVIDER_NAME);
+		}
 	}
 
 	@Test

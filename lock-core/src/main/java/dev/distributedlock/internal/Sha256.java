@@ -16,7 +16,7 @@
 package dev.distributedlock.internal;
 
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
@@ -34,7 +34,7 @@ public final class Sha256 {
 
 	// Static, because fingerprints must be equal wherever they are shown, even by code
 	// that no application configures.
-	private static volatile @Nullable Mac secret;
+	private static volatile @Nullable String secret;
 
 	private Sha256() {
 	}
@@ -74,12 +74,30 @@ public final class Sha256 {
 	 * @return its HMAC if there is a secret, and otherwise its hash
 	 */
 	public static byte[] fingerprint(String text) {
-		Mac keyed = secret;
+		String current = secret;
+		return (current != null) ? hmac(current, text) : of(text);
+	}
+
+	/**
+	 * Computes the HMAC of a string, regardless of the secret for fingerprints.
+	 * @param secret the secret
+	 * @param text the string
+	 * @return the HMAC-SHA-256 of its UTF-8 bytes
+	 * @throws IllegalArgumentException if the security provider rejects the secret
+	 */
+	public static byte[] hmac(String secret, String text) {
 		try {
-			return (keyed != null) ? ((Mac) keyed.clone()).doFinal(text.getBytes(StandardCharsets.UTF_8)) : of(text);
+			// A new instance each time, because those of some providers cannot be cloned.
+			Mac mac = Mac.getInstance("HmacSHA256");
+			mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
+			return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
 		}
-		catch (CloneNotSupportedException ex) {
-			throw new IllegalStateException("The HMAC of the JDK can be cloned", ex);
+		catch (InvalidKeyException ex) {
+			throw new IllegalArgumentException("The security provider rejects the secret as a key for HmacSHA256. "
+					+ "It may require a longer one, such as 32 random characters", ex);
+		}
+		catch (NoSuchAlgorithmException ex) {
+			throw new IllegalStateException("Every Java platform has HmacSHA256", ex);
 		}
 	}
 
@@ -92,7 +110,12 @@ public final class Sha256 {
 		if (value != null && value.isBlank()) {
 			throw new IllegalArgumentException("The fingerprint secret must not be blank");
 		}
-		secret = (value != null) ? keyed(value) : null;
+		if (value != null) {
+			// If the provider rejects the secret, fail now and not while reporting an
+			// error.
+			hmac(value, "");
+		}
+		secret = value;
 	}
 
 	/**
@@ -101,17 +124,6 @@ public final class Sha256 {
 	 */
 	public static boolean hasSecret() {
 		return secret != null;
-	}
-
-	private static Mac keyed(String secret) {
-		try {
-			Mac mac = Mac.getInstance("HmacSHA256");
-			mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
-			return mac;
-		}
-		catch (GeneralSecurityException ex) {
-			throw new IllegalStateException("Every Java platform has HmacSHA256", ex);
-		}
 	}
 
 }
