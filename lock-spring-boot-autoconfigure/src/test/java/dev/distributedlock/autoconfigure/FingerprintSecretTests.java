@@ -16,20 +16,28 @@
 package dev.distributedlock.autoconfigure;
 
 import java.util.List;
+import java.util.Properties;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockKeyDisplay;
 import dev.distributedlock.LockOptions;
+import dev.distributedlock.LockRegistry;
 import dev.distributedlock.actuate.endpoint.LocksEndpointWebExtension;
 import dev.distributedlock.autoconfigure.actuate.endpoint.LocksEndpointAutoConfiguration;
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
+import dev.distributedlock.autoconfigure.store.DisabledLocksAutoConfiguration;
 import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
 import dev.distributedlock.definition.LockDefinition;
 import dev.distributedlock.definition.LockDefinitions;
+import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.internal.Sha256;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.actuate.autoconfigure.context.properties.ConfigurationPropertiesReportEndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.env.EnvironmentEndpointAutoConfiguration;
 import org.springframework.boot.actuate.context.properties.ConfigurationPropertiesReportEndpoint;
@@ -37,6 +45,7 @@ import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.env.EnvironmentEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -82,6 +91,50 @@ class FingerprintSecretTests {
 
 	private static Object valueOf(EnvironmentEndpoint environment, String property) {
 		return environment.environmentEntry(property).getProperty().getValue();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "store=in-memory", "store=none", "enabled=false" })
+	void appliesBeforeTheFirstBeanIsCreated(String property) {
+		assertThatFirstBeanSeesTheSecret(
+				this.application.withConfiguration(AutoConfigurations.of(DisabledLocksAutoConfiguration.class))
+					.withPropertyValues("distributed-lock." + property));
+	}
+
+	@Test
+	void appliesToAStoreOrRegistryOfTheApplication() {
+		assertThatFirstBeanSeesTheSecret(this.application.withBean(InMemoryLockStore.class, InMemoryLockStore::new));
+		assertThatFirstBeanSeesTheSecret(this.application.withBean(LockRegistry.class,
+				() -> DefaultLockRegistry.builder(new InMemoryLockStore()).build()));
+	}
+
+	@Test
+	void appliesWithLazyInitialization() {
+		assertThatFirstBeanSeesTheSecret(this.application.withPropertyValues("distributed-lock.store=none")
+			.withInitializer((context) -> context
+				.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor())));
+	}
+
+	private void assertThatFirstBeanSeesTheSecret(ApplicationContextRunner application) {
+		forgetSecret();
+		application.withPropertyValues(PROPERTY + "=planned by test")
+			.withBean("first", String.class, FingerprintSecretTests::fingerprint)
+			.run((context) -> assertThat(context.getBean("first")).isEqualTo("sha256/4dc66472"));
+	}
+
+	@Test
+	void mayComeFromAPlaceholderConfigurer() {
+		Properties vault = new Properties();
+		vault.setProperty("vault.secret", "planned by test");
+		PropertySourcesPlaceholderConfigurer configurer = new PropertySourcesPlaceholderConfigurer();
+		configurer.setProperties(vault);
+		this.application.withPropertyValues(PROPERTY + "=${vault.secret}")
+			.withBean(PropertySourcesPlaceholderConfigurer.class, () -> configurer)
+			.run((context) -> assertThat(fingerprint()).isEqualTo("sha256/4dc66472"));
+	}
+
+	private static String fingerprint() {
+		return LockKeyDisplay.FINGERPRINT.text(LockKey.of("orders", 42));
 	}
 
 	@Test
