@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockSettings;
 import dev.distributedlock.definition.LockDefinition;
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.expression.LockKeys;
@@ -82,6 +83,11 @@ public record DeclaredLock(DeclarationSite declaration, LockDefinition definitio
 		return Stream.of(this.named ? this.definition.name() : "", this.keys.pattern())
 			.filter((part) -> !part.isEmpty())
 			.toList();
+	}
+
+	/** Returns the properties of this lock's name that only apply to a lease. */
+	public List<String> leaseProperties(LockSettings settings) {
+		return LeaseOption.properties(settings, this.definition.name());
 	}
 
 	/** Returns whether the annotation could declare a shared lock or a semaphore. */

@@ -16,13 +16,10 @@
 package dev.distributedlock.interceptor.declaration;
 
 import java.lang.reflect.Method;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.annotation.LockMode;
 import dev.distributedlock.annotation.WhenBusy;
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.KotlinFunctions;
@@ -79,15 +76,7 @@ final class LockedMethodParser {
 	}
 
 	private static void rejectLease(DistributedLock lock, DeclarationSite declaration) {
-		Map<String, Boolean> written = new LinkedHashMap<>();
-		written.put("mode", lock.mode() != LockMode.EXCLUSIVE);
-		written.put("permits", lock.permits() != 1);
-		written.put("fair", lock.fair());
-		written.put("leaseTime", !lock.leaseTime().isEmpty());
-		written.put("maxHold", !lock.maxHold().isEmpty());
-		written.put("warnAfter", !lock.warnAfter().isEmpty());
-		written.put("holdAtLeast", !lock.holdAtLeast().isEmpty());
-		List<String> rejected = written.keySet().stream().filter(written::get).toList();
+		List<String> rejected = LeaseOption.attributes(lock);
 		if (!rejected.isEmpty()) {
 			throw declaration.invalid("inTransaction", "true",
 					"declares an exclusive lock without a lease, to which " + rejected + " cannot apply",

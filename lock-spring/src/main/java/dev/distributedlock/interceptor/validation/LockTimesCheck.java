@@ -16,6 +16,7 @@
 package dev.distributedlock.interceptor.validation;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -29,7 +30,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Rejects locks whose durations contradict each other when annotation and configuration
- * are combined. Warns about leases that are too short to be reliable.
+ * are combined, and properties that cannot apply to a transaction-scoped lock. Warns
+ * about leases that are too short to be reliable.
  */
 final class LockTimesCheck implements StartupCheck {
 
@@ -49,7 +51,33 @@ final class LockTimesCheck implements StartupCheck {
 	@Override
 	public void check(DeclarationErrors mistakes) {
 		LockSettings settings = this.settings.get();
-		mistakes.collect(this.operations.locks(), (lock) -> check(lock, settings));
+		mistakes.collect(this.operations.locks(), (lock) -> {
+			if (lock.inTransaction()) {
+				rejectLeaseProperties(lock, settings);
+			}
+			else {
+				check(lock, settings);
+			}
+		});
+	}
+
+	private void rejectLeaseProperties(DeclaredLock lock, LockSettings settings) {
+		String name = lock.definition().name();
+		List<String> properties = lock.leaseProperties(settings);
+		if (!properties.isEmpty() && !sharesPropertiesWithLease(name)) {
+			throw lock.declaration()
+				.invalid("the lock '" + name + "'",
+						"is held by a database transaction and has no lease, so " + properties + " cannot apply",
+						"Remove these properties. To limit the transaction, use @Transactional(timeout). If they are "
+								+ "meant for a lock that code acquires under the same name, set them on its LockRequest.");
+		}
+	}
+
+	private boolean sharesPropertiesWithLease(String name) {
+		return this.operations.locks()
+			.filter((lock) -> !lock.inTransaction())
+			.map((lock) -> LockSettings.canonicalName(lock.definition().name()))
+			.anyMatch(LockSettings.canonicalName(name)::equals);
 	}
 
 	private void check(DeclaredLock lock, LockSettings settings) {
