@@ -31,13 +31,15 @@ import org.jspecify.annotations.Nullable;
  * @param behavior its mode, and how failures are handled
  * @param prefix the leading parts of all its keys: its name, or else its method if it has
  * no key; {@code null} if it has a key and no name
+ * @param inTransaction whether a database transaction holds it, instead of the store
  */
 public record LockDefinition(String name, String location, String key, LockOptions options, Behavior behavior,
-		@Nullable LockKey prefix) {
+		@Nullable LockKey prefix, boolean inTransaction) {
 
-	/** Creates the definition of a lock with a declared name. */
+	/** Creates the definition of a lock with a lease and a declared name. */
 	public LockDefinition(String name, String location, String key, LockOptions options, Behavior behavior) {
-		this(name, location, key, options, behavior, LockKey.of(name));
+		this(name, location, key, options, behavior, LockKey.of(name),
+				/* inTransaction= */ false);
 	}
 
 	/**

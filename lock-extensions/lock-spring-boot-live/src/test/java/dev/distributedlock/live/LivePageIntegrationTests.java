@@ -40,9 +40,12 @@ import java.util.stream.Stream;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
+import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.ScheduledLock;
+import dev.distributedlock.definition.LockDefinition;
+import dev.distributedlock.definition.LockDefinitions;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.memory.InMemoryLockStore;
@@ -130,6 +133,23 @@ class LivePageIntegrationTests {
 				.contains("Report.write()", "fixedRate PT1H", "IllegalStateException")
 				.doesNotContain(".claim");
 			browser.await("document.getElementById('held').innerText", "\"0 held");
+		}
+	}
+
+	@Test
+	void transactionScopedLockIsShownNeitherAsFreeNorWithALease() {
+		LockDefinitions savings = () -> List.of(new LockDefinition("savings", "Bank.withdraw", "#id", LockOptions.NONE,
+				new LockDefinition.Behavior(1, false, "THROW"), LockKey.of("savings"), true));
+		try (ConfigurableApplicationContext context = application()
+			.initializers((starting) -> starting.getBeanFactory().registerSingleton("savings", savings))
+			.run()) {
+			browser.show(context);
+			browser.await("byId('held').innerText", "0 held in the store");
+			assertThat(browser.evaluate("byId('declared').textContent")).contains("database transaction", "wait time")
+				.doesNotContain("lease time", "renewed", "overdue");
+			assertThat(browser.evaluate("String(definitionOf({ name: 'savings' }))")).contains("undefined");
+			browser.evaluate("byId('query').value = 'savings'; byId('search').requestSubmit()");
+			browser.await("byId('note').innerText", "database");
 		}
 	}
 

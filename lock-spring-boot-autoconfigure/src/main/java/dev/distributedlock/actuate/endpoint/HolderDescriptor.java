@@ -34,7 +34,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param key the identity of the lock or its fingerprint, {@code null} if the name has
  * keys and no holder is known
  * @param held whether the lock is held, {@code null} if the store does not report it or
- * could not be searched completely
+ * could not be searched completely, or if a database transaction may hold it
  * @param holder the holder, {@code null} if there is none or it is unknown
  * @param jobs the jobs that run under the lock, {@code null} if there are none
  * @param locks the held locks of the name, oldest first; {@code null} if the request
@@ -46,6 +46,13 @@ record HolderDescriptor(String name, @Nullable String key, @Nullable Boolean hel
 		HolderDescriptor.@Nullable Holder holder, @Nullable List<JobStatus> jobs,
 		@Nullable List<LocksDescriptor.StoredLockDescriptor> locks, @Nullable Boolean truncated,
 		@Nullable String note) implements OperationResponseBody {
+
+	/** Returns a copy for a lock that may be held although the store has no holder. */
+	HolderDescriptor inconclusive(String reason) {
+		return new HolderDescriptor(this.name, this.key, (this.holder != null) ? this.held : null, this.holder,
+				this.jobs, (this.locks == null || this.locks.isEmpty()) ? null : this.locks, this.truncated,
+				(this.note != null) ? reason + " " + this.note : reason);
+	}
 
 	/**
 	 * The holder of a lock, as reported by the store.

@@ -25,6 +25,7 @@ import dev.distributedlock.LockKeyDisplay;
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.StoredLockDescriptor;
+import dev.distributedlock.definition.LockDefinition;
 import dev.distributedlock.job.Job;
 import dev.distributedlock.job.JobStatus;
 import org.jspecify.annotations.Nullable;
@@ -141,7 +142,8 @@ final class HolderLookup {
 							+ "Send the request to the instance that holds the lock, or specify the value of the key",
 					null);
 		}
-		if (locks.isEmpty() && address.isNameOnly() && hasKeys(address.name())) {
+		if (locks.isEmpty() && address.isNameOnly() && hasKeys(address.name())
+				&& !this.finder.declared(address.name()).stream().allMatch(LockDefinition::inTransaction)) {
 			throw LocksEndpoint.invalid("This lock has keys. Add the 'key' that a GET request for this path lists",
 					null);
 		}

@@ -17,6 +17,7 @@ package dev.distributedlock.actuate.endpoint;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 
 import dev.distributedlock.Deadlock;
 import dev.distributedlock.LockKeyDisplay;
@@ -52,12 +53,13 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * is complete
  * @param deadlocks the latest deadlocks that this instance has detected, newest first;
  * {@code null} if there are none
+ * @param note which declared locks the lists cannot show, {@code null} if there are none
  */
 record LocksDescriptor(String store, @Nullable String instance, @Nullable List<JobStatus> jobs,
 		List<DefinitionDescriptor> definitions, List<HeldDescriptor> held, List<WaitingDescriptor> waiting,
 		@Nullable List<String> instances, @Nullable List<StoredLockDescriptor> stored, @Nullable Boolean truncated,
-		@Nullable Integer heldTotal, @Nullable Integer waitingTotal,
-		@Nullable List<Deadlock> deadlocks) implements OperationResponseBody {
+		@Nullable Integer heldTotal, @Nullable Integer waitingTotal, @Nullable List<Deadlock> deadlocks,
+		@Nullable String note) implements OperationResponseBody {
 
 	/**
 	 * Description of a declared lock.
@@ -67,6 +69,7 @@ record LocksDescriptor(String store, @Nullable String instance, @Nullable List<J
 	 * @param key the key expression, empty if the lock has no key
 	 * @param mode {@code exclusive}, {@code shared} or {@code permits=n}
 	 * @param fair whether waiters are served in order across the cluster
+	 * @param inTransaction whether a database transaction holds it, instead of the store
 	 * @param whenBusy how a call that does not get the lock is handled
 	 * @param options the options in effect
 	 * @param configured the options that {@code distributed-lock.locks.<name>} sets
@@ -74,7 +77,8 @@ record LocksDescriptor(String store, @Nullable String instance, @Nullable List<J
 	 * options
 	 */
 	public record DefinitionDescriptor(String name, String location, String key, String mode, boolean fair,
-			String whenBusy, OptionsDescriptor options, OptionsDescriptor configured, OptionsDescriptor declared) {
+			boolean inTransaction, String whenBusy, OptionsDescriptor options, OptionsDescriptor configured,
+			OptionsDescriptor declared) {
 
 		static DefinitionDescriptor of(LockDefinition definition, LockSettings settings, List<JobStatus> jobs) {
 			LockOptions ofSchedule = jobs.stream()
@@ -83,12 +87,13 @@ record LocksDescriptor(String store, @Nullable String instance, @Nullable List<J
 				.findAny()
 				.orElse(LockOptions.NONE);
 			LockDefinition.Behavior behavior = definition.behavior();
+			Function<LockOptions, OptionsDescriptor> describe = definition.inTransaction()
+					? OptionsDescriptor::ofWaiting : OptionsDescriptor::of;
 			return new DefinitionDescriptor(definition.name(), definition.location(), definition.key(),
 					LockModes.name(settings.maxHolders(definition.name(), behavior.maxHolders())), behavior.fair(),
-					behavior.whenBusy(),
-					OptionsDescriptor.of(settings.resolve(definition.name(), definition.options().orElse(ofSchedule))),
-					OptionsDescriptor.of(settings.configured(definition.name())),
-					OptionsDescriptor.of(definition.options()));
+					definition.inTransaction(), behavior.whenBusy(),
+					describe.apply(settings.resolve(definition.name(), definition.options().orElse(ofSchedule))),
+					describe.apply(settings.configured(definition.name())), describe.apply(definition.options()));
 		}
 
 	}
@@ -101,6 +106,11 @@ record LocksDescriptor(String store, @Nullable String instance, @Nullable List<J
 		static OptionsDescriptor of(LockOptions options) {
 			return new OptionsDescriptor(options.waitTime(), options.leaseTime(), options.renew(), options.maxHold(),
 					options.warnAfter(), options.holdAtLeast(), options.maxWaiting(), options.maxKeys());
+		}
+
+		/** Describes the options that apply to a transaction-scoped lock. */
+		static OptionsDescriptor ofWaiting(LockOptions options) {
+			return of(LockOptions.builder().waitTime(options.waitTime()).maxWaiting(options.maxWaiting()).build());
 		}
 
 	}

@@ -93,6 +93,8 @@ public final class LocksEndpoint {
 
 	private final HolderLookup lookup;
 
+	private final TransactionScopedLocks inTransaction;
+
 	/**
 	 * Creates an endpoint.
 	 * @param store the store
@@ -118,6 +120,7 @@ public final class LocksEndpoint {
 		this.finder = new LockFinder(monitor, settings, definitions, () -> jobs.get().size());
 		this.lookup = new HolderLookup(this.finder, monitor, this::jobsNamed, instance,
 				store.traits().has(StoreFeature.HOLDER));
+		this.inTransaction = new TransactionScopedLocks(definitions, this.finder);
 	}
 
 	/**
@@ -204,7 +207,8 @@ public final class LocksEndpoint {
 			return this.revocation.revoke(lockKey, names, token, principal)
 				.map((holder) -> new RevocationDescriptor(name, shown, token, true, holder, null))
 				.orElseGet(() -> new RevocationDescriptor(name, shown, token,
-						/* revoked= */ false, null, "No grant with this token holds the lock"));
+						/* revoked= */ false, null, "No grant with this token holds the lock"
+								+ (this.inTransaction.mayInclude(address) ? ". " + TransactionScopedLocks.NOTE : "")));
 		}
 		catch (UnsupportedOperationException ex) {
 			throw invalid(String.valueOf(ex.getMessage()), ex);
@@ -253,7 +257,7 @@ public final class LocksEndpoint {
 				waiting.stream().limit(MAX_LIMIT).map((waiter) -> WaitingDescriptor.of(waiter, display)).toList(),
 				all ? instances(found.locks()) : null, all ? stored.stream().skip(before).limit(max).toList() : null,
 				all ? stored.size() > before + max || found.truncated() : null, totalIfMore(held), totalIfMore(waiting),
-				deadlocks(name));
+				deadlocks(name), this.inTransaction.include(name) ? TransactionScopedLocks.NOTE : null);
 	}
 
 	private List<Job> jobsNamed(@Nullable String name) {
@@ -319,7 +323,13 @@ public final class LocksEndpoint {
 	}
 
 	HolderDescriptor holder(String name, @Nullable String key, @Nullable String identity, boolean showKeys) {
-		return this.lookup.holder(new LockAddress(name, key, identity), display(showKeys));
+		LockAddress address = new LockAddress(name, key, identity);
+		HolderDescriptor inStore = this.lookup.holder(address, display(showKeys));
+		// A fingerprint that the store has resolved belongs to the lock that it has
+		// found.
+		boolean found = inStore.holder() != null && !this.inTransaction.include(name);
+		return (!found && this.inTransaction.mayInclude(address)) ? inStore.inconclusive(TransactionScopedLocks.NOTE)
+				: inStore;
 	}
 
 	private static LockKeyDisplay display(boolean showKeys) {

@@ -60,7 +60,7 @@ final class DeclaredLockParser {
 		LockKeys keys = keys(name, lock, declaration);
 		LockDefinition definition = new LockDefinition(label, declaration.location(), lock.key(), options,
 				new LockDefinition.Behavior(maxHolders, lock.fair(), lock.whenBusy().name()),
-				(name != null) ? LockKey.of(name) : keys.constantKey().orElse(null));
+				(name != null) ? LockKey.of(name) : keys.constantKey().orElse(null), lock.inTransaction());
 		return new DeclaredLock(declaration, definition, name != null, maxHolders, lock.fair(), keys,
 				lock.inTransaction());
 	}

@@ -94,7 +94,7 @@ class LocksEndpointWebIntegrationTests {
 				"""
 						{"store": "fixed", "instance": "inventory-3",
 						 "definitions": [{"name": "orders", "location": "OrderService.pay", "key": "#id",
-						   "mode": "permits=3", "fair": false,
+						   "mode": "permits=3", "fair": false, "inTransaction": false,
 						   "whenBusy": "SKIP",
 						   "options": {"waitTime": "PT2S", "leaseTime": "PT20S", "renew": true, "maxHold": "PT0S", "warnAfter": "PT5M",
 						     "maxKeys": 100},
