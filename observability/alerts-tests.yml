@@ -137,3 +137,25 @@ tests:
               summary: "Lock orders of shop has been held for too long: the log of a shows where"
               runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/troubleshooting.md#a-lock-is-stuck
       - { eval_time: 17m, alertname: DistributedLockStuck, exp_alerts: [] }
+
+  - name: transaction-scoped locks time out, but neither raise nor hide an alert about the store
+    interval: 1m
+    input_series:
+      - series: distributed_lock_attempts_total{job="shop", lock_name="tips", lock_store="transaction", outcome="error"}
+        values: 0+10x20
+      - series: distributed_lock_attempts_total{job="shop", lock_name="tips", lock_store="transaction", outcome="timeout"}
+        values: 0+10x20
+      - series: distributed_lock_attempts_total{job="shop", lock_name="savings", lock_store="transaction", outcome="acquired"}
+        values: 0+1000x20
+      - series: distributed_lock_attempts_total{job="shop", lock_name="savings", lock_store="redis", outcome="error"}
+        values: 0+10x20
+      - series: distributed_lock_attempts_total{job="shop", lock_name="savings", lock_store="redis", outcome="timeout"}
+        values: 0+2x20
+    promql_expr_test:
+      - expr: count by (alertname, lock_name) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{alertname="DistributedLockTimeouts", lock_name="tips"}', value: 1 }
+          - { labels: '{alertname="DistributedLockTimeouts", lock_name="savings"}', value: 1 }
+          - { labels: '{alertname="DistributedLockStoreFails", lock_name="savings"}', value: 1 }
+          - { labels: '{alertname="DistributedLockSeldomCallsFail", lock_name="savings"}', value: 1 }

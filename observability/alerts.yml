@@ -10,11 +10,12 @@ groups:
           summary: "Lock {{ $labels.lock_name }} of {{ $labels.job }} was lost while it was held ({{ $labels.reason }})"
           runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/production/troubleshooting.md#a-lock-was-lost
 
+      # Transaction-scoped locks do not use the store. They fail together with the application's database or its connection pool.
       - alert: DistributedLockStoreFails
         # Longer than the range, so that a single failure does not fire the alert. Neither does one disconnected instance out of many.
         expr: |
-          sum by (namespace, job, lock_name) (rate(distributed_lock_attempts_total{outcome="error"}[4m]))
-            / sum by (namespace, job, lock_name) (rate(distributed_lock_attempts_total[4m])) > 0.1
+          sum by (namespace, job, lock_name) (rate(distributed_lock_attempts_total{lock_store!="transaction", outcome="error"}[4m]))
+            / sum by (namespace, job, lock_name) (rate(distributed_lock_attempts_total{lock_store!="transaction"}[4m])) > 0.1
         for: 5m
         labels: { severity: critical }
         annotations:
@@ -24,9 +25,9 @@ groups:
       # The same for locks that are used every few minutes. A single outage of the store counts once, regardless of the number of retries.
       - alert: DistributedLockSeldomCallsFail
         expr: |
-          count_over_time((sum by (namespace, job, lock_name) (increase(distributed_lock_attempts_total{outcome="error"}[4m])) > 0)[30m:1m]) >= 6
-            and sum by (namespace, job, lock_name) (increase(distributed_lock_attempts_total{outcome="error"}[30m]))
-              / sum by (namespace, job, lock_name) (increase(distributed_lock_attempts_total[30m])) > 0.5
+          count_over_time((sum by (namespace, job, lock_name) (increase(distributed_lock_attempts_total{lock_store!="transaction", outcome="error"}[4m])) > 0)[30m:1m]) >= 6
+            and sum by (namespace, job, lock_name) (increase(distributed_lock_attempts_total{lock_store!="transaction", outcome="error"}[30m]))
+              / sum by (namespace, job, lock_name) (increase(distributed_lock_attempts_total{lock_store!="transaction"}[30m])) > 0.5
         labels: { severity: critical }
         annotations:
           summary: "Most calls for the rarely used lock {{ $labels.lock_name }} of {{ $labels.job }} are failing: the store is failing"
@@ -49,8 +50,8 @@ groups:
 
       - alert: DistributedLockTimeouts
         expr: |
-          sum by (namespace, job, lock_name) (rate(distributed_lock_attempts_total{outcome="timeout"}[5m]))
-            / sum by (namespace, job, lock_name) (rate(distributed_lock_attempts_total[5m])) > 0.05
+          sum by (namespace, job, lock_name, lock_store) (rate(distributed_lock_attempts_total{outcome="timeout"}[5m]))
+            / sum by (namespace, job, lock_name, lock_store) (rate(distributed_lock_attempts_total[5m])) > 0.05
         for: 5m
         labels: { severity: warning }
         annotations:

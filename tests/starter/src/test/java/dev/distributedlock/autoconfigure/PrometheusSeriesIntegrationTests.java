@@ -114,6 +114,8 @@ class PrometheusSeriesIntegrationTests {
 			LABEL.matcher(selector.group(2))
 				.results()
 				.filter((label) -> !label.group(3).startsWith("$"))
+				// Leaves out the series of another kind of lock.
+				.filter((label) -> !label.group().equals("lock_store!=\"transaction\""))
 				.forEach((label) -> {
 					for (String value : label.group(3).split("\\|", -1)) {
 						assertThat(series).as(selector.group())
