@@ -16,6 +16,8 @@
 package dev.distributedlock.observation;
 
 import java.time.Duration;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeoutException;
 
 import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockBusyException;
@@ -24,6 +26,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.TooManyWaitersException;
 import dev.distributedlock.job.JobCall;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The outcome of an acquisition. The lower-case names are the values of the tag
@@ -52,13 +55,29 @@ enum AcquireOutcome {
 	/** The registry was closed. */
 	SHUTDOWN;
 
+	/** Returns the outcome of a call for all its locks. */
+	static AcquireOutcome ofCall(@Nullable Throwable failure) {
+		if (failure == null) {
+			return ACQUIRED;
+		}
+		if (failure instanceof DistributedLockException rejection) {
+			AcquireOutcome outcome = of(rejection);
+			boolean triedOnce = rejection instanceof LockBusyException busy
+					&& busy.waitTime().filter(Duration::isZero).isPresent();
+			return (outcome == TIMEOUT && triedOnce) ? SKIPPED : outcome;
+		}
+		// The caller has canceled its future, or has set its own timeout on it.
+		boolean givenUp = failure instanceof CancellationException || failure instanceof TimeoutException;
+		return givenUp ? INTERRUPTED : ERROR;
+	}
+
 	static AcquireOutcome of(LockRequest request, DistributedLockException failure) {
 		AcquireOutcome outcome = of(failure);
 		return (outcome == TIMEOUT && (Duration.ZERO.equals(request.options().waitTime()) || JobCall.isAcquiring()))
 				? SKIPPED : outcome;
 	}
 
-	static AcquireOutcome of(DistributedLockException failure) {
+	private static AcquireOutcome of(DistributedLockException failure) {
 		if (failure instanceof TooManyWaitersException) {
 			return REJECTED;
 		}

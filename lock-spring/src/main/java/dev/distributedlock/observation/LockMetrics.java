@@ -32,12 +32,14 @@ import dev.distributedlock.LockListener;
 import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.interceptor.call.TransactionLockMeters;
 import dev.distributedlock.job.Job;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -120,8 +122,12 @@ import org.springframework.context.event.ContextRefreshedEvent;
  * unconfirmed releases are counted for the job, so that the alerts detect a failing
  * store. A claim protects no work, so it does not count as waiting, acquired, held or
  * lost.
+ * <p>
+ * Transaction-scoped locks have only the first two meters, with the store
+ * {@code transaction}.
  */
-public final class LockMetrics implements LockListener, MeterBinder, ApplicationListener<ContextRefreshedEvent> {
+public final class LockMetrics
+		implements LockListener, TransactionLockMeters, MeterBinder, ApplicationListener<ContextRefreshedEvent> {
 
 	/** The maximum number of names that have their own series. */
 	public static final int MAX_NAMES = 1000;
@@ -129,13 +135,21 @@ public final class LockMetrics implements LockListener, MeterBinder, Application
 	/** The name used for all names beyond {@value #MAX_NAMES}. */
 	public static final String OVERFLOW_NAME = "other";
 
+	/** The store tag of transaction-scoped locks. */
+	static final String IN_TRANSACTION = "transaction";
+
 	private static final Logger logger = LoggerFactory.getLogger(LockMetrics.class);
 
 	private final Supplier<String> store;
 
 	private final Supplier<? extends Collection<String>> declaredNames;
 
+	private final Supplier<? extends Collection<String>> namesInTransaction;
+
 	private final ConcurrentMap<String, MeterSeries> series = new ConcurrentHashMap<>();
+
+	/** Needs no limit, because only annotations declare these names. */
+	private final ConcurrentMap<String, MeterSeries.Attempts> seriesInTransaction = new ConcurrentHashMap<>();
 
 	/** The locks and holders of deadlocks that have their own series. */
 	private final Set<Tags> members = ConcurrentHashMap.newKeySet();
@@ -151,8 +165,20 @@ public final class LockMetrics implements LockListener, MeterBinder, Application
 	 * @param declaredNames provides the names to register at startup
 	 */
 	public LockMetrics(Supplier<String> store, Supplier<? extends Collection<String>> declaredNames) {
+		this(store, declaredNames, Set::of);
+	}
+
+	/**
+	 * Creates meters that are not bound yet.
+	 * @param store provides the store name
+	 * @param declaredNames provides the names of the store's locks to register at startup
+	 * @param namesInTransaction provides those of transaction-scoped locks
+	 */
+	public LockMetrics(Supplier<String> store, Supplier<? extends Collection<String>> declaredNames,
+			Supplier<? extends Collection<String>> namesInTransaction) {
 		this.store = Objects.requireNonNull(store, "'store' must not be null");
 		this.declaredNames = Objects.requireNonNull(declaredNames, "'declaredNames' must not be null");
+		this.namesInTransaction = Objects.requireNonNull(namesInTransaction, "'namesInTransaction' must not be null");
 	}
 
 	/**
@@ -166,13 +192,23 @@ public final class LockMetrics implements LockListener, MeterBinder, Application
 	@Override
 	public void bindTo(MeterRegistry registry) {
 		this.registries.add(registry);
-		this.declaredNames.get().forEach(this::of);
+		registerDeclared();
 	}
 
 	/** Some declarations are not known yet when the meters are bound. */
 	@Override
 	public void onApplicationEvent(ContextRefreshedEvent event) {
+		registerDeclared();
+	}
+
+	private void registerDeclared() {
 		this.declaredNames.get().forEach(this::of);
+		this.namesInTransaction.get().forEach(this::inTransaction);
+	}
+
+	@Override
+	public void attemptedInTransaction(String name, Duration waited, @Nullable Throwable failure) {
+		inTransaction(name).record(AcquireOutcome.ofCall(failure), waited);
 	}
 
 	@Override
@@ -194,7 +230,7 @@ public final class LockMetrics implements LockListener, MeterBinder, Application
 		if (!isClaim(lease.name(), lease.key())) {
 			MeterSeries series = of(lease.name());
 			series.active().increment();
-			series.acquired(waited);
+			series.attempts().record(AcquireOutcome.ACQUIRED, waited);
 		}
 	}
 
@@ -203,7 +239,7 @@ public final class LockMetrics implements LockListener, MeterBinder, Application
 		// Busy claims count too. The alerts divide errors by attempts, and would
 		// otherwise
 		// overlook the healthy instances that did not get the run.
-		ofLockOrJob(request.name(), request.key()).attempt(AcquireOutcome.of(request, failure));
+		ofLockOrJob(request.name(), request.key()).attempts().record(AcquireOutcome.of(request, failure), waited);
 	}
 
 	@Override
@@ -273,6 +309,11 @@ public final class LockMetrics implements LockListener, MeterBinder, Application
 			return known;
 		}
 		return this.series.computeIfAbsent((this.series.size() < MAX_NAMES) ? name : OVERFLOW_NAME, this::create);
+	}
+
+	private MeterSeries.Attempts inTransaction(String name) {
+		return this.seriesInTransaction.computeIfAbsent(name,
+				(missing) -> new MeterSeries.Attempts(this.registries, name, IN_TRANSACTION));
 	}
 
 	private MeterSeries create(String name) {

@@ -15,18 +15,13 @@
  */
 package dev.distributedlock.observation;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-import dev.distributedlock.DistributedLockException;
-import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.internal.hook.LockTracer;
 import io.micrometer.tracing.Span;
@@ -77,7 +72,7 @@ public final class LockSpans implements LockTracer, SmartInitializingSingleton {
 
 	@Override
 	public @Nullable Consumer<@Nullable Throwable> startInTransaction(List<LockRequest> requests) {
-		return start(requests, () -> "transaction");
+		return start(requests, () -> LockMetrics.IN_TRANSACTION);
 	}
 
 	private @Nullable Consumer<@Nullable Throwable> start(List<LockRequest> requests, Supplier<String> store) {
@@ -115,7 +110,7 @@ public final class LockSpans implements LockTracer, SmartInitializingSingleton {
 
 	private static void end(Span span, @Nullable Throwable failure) {
 		try {
-			AcquireOutcome outcome = outcome(failure);
+			AcquireOutcome outcome = AcquireOutcome.ofCall(failure);
 			span.tag("lock.outcome", outcome.name().toLowerCase(Locale.ROOT));
 			if (failure != null && outcome == AcquireOutcome.ERROR) {
 				span.error(new NotAcquired(failure));
@@ -125,21 +120,6 @@ public final class LockSpans implements LockTracer, SmartInitializingSingleton {
 		catch (Throwable ex) {
 			logger.warn("The lock span could not be ended; the lock is not affected", ex);
 		}
-	}
-
-	private static AcquireOutcome outcome(@Nullable Throwable failure) {
-		if (failure == null) {
-			return AcquireOutcome.ACQUIRED;
-		}
-		if (failure instanceof DistributedLockException rejection) {
-			AcquireOutcome outcome = AcquireOutcome.of(rejection);
-			boolean triedOnce = rejection instanceof LockBusyException busy
-					&& busy.waitTime().filter(Duration::isZero).isPresent();
-			return (outcome == AcquireOutcome.TIMEOUT && triedOnce) ? AcquireOutcome.SKIPPED : outcome;
-		}
-		// The caller has canceled its future, or has set its own timeout on it.
-		boolean givenUp = failure instanceof CancellationException || failure instanceof TimeoutException;
-		return givenUp ? AcquireOutcome.INTERRUPTED : AcquireOutcome.ERROR;
 	}
 
 	/**

@@ -39,9 +39,7 @@ import io.micrometer.core.instrument.Timer;
  */
 final class MeterSeries {
 
-	private final Map<AcquireOutcome, Counter> attempts;
-
-	private final Timer acquire;
+	private final Attempts attempts;
 
 	private final Timer hold;
 
@@ -61,15 +59,7 @@ final class MeterSeries {
 
 	MeterSeries(MeterRegistry registry, String name, String store, Supplier<Number> overdue) {
 		Tags tags = Tags.of("lock.name", name, "lock.store", store);
-		this.attempts = each(AcquireOutcome.class,
-				(outcome) -> Counter.builder("distributed.lock.attempts")
-					.description("Attempts to acquire a lock")
-					.tags(tags.and("outcome", lowerCase(outcome)))
-					.register(registry));
-		this.acquire = Timer.builder("distributed.lock.acquire")
-			.description("Time until a lock was acquired")
-			.tags(tags)
-			.register(registry);
+		this.attempts = new Attempts(registry, name, store);
 		this.hold = Timer.builder("distributed.lock.hold")
 			.description("Time for which a lock was held")
 			.tags(tags)
@@ -105,13 +95,8 @@ final class MeterSeries {
 		return this.waiting;
 	}
 
-	void attempt(AcquireOutcome outcome) {
-		of(this.attempts, outcome).increment();
-	}
-
-	void acquired(Duration waited) {
-		attempt(AcquireOutcome.ACQUIRED);
-		this.acquire.record(waited);
+	Attempts attempts() {
+		return this.attempts;
 	}
 
 	void hold(Duration held) {
@@ -159,6 +144,38 @@ final class MeterSeries {
 
 	private static String lowerCase(Enum<?> value) {
 		return value.name().toLowerCase(Locale.ROOT);
+	}
+
+	/**
+	 * The meters of acquisitions. A transaction-scoped lock has no others, because they
+	 * would show a zero that is not true.
+	 */
+	static final class Attempts {
+
+		private final Map<AcquireOutcome, Counter> outcomes;
+
+		private final Timer acquire;
+
+		Attempts(MeterRegistry registry, String name, String store) {
+			Tags tags = Tags.of("lock.name", name, "lock.store", store);
+			this.outcomes = each(AcquireOutcome.class,
+					(outcome) -> Counter.builder("distributed.lock.attempts")
+						.description("Attempts to acquire a lock")
+						.tags(tags.and("outcome", lowerCase(outcome)))
+						.register(registry));
+			this.acquire = Timer.builder("distributed.lock.acquire")
+				.description("Time until a lock was acquired")
+				.tags(tags)
+				.register(registry);
+		}
+
+		void record(AcquireOutcome outcome, Duration waited) {
+			of(this.outcomes, outcome).increment();
+			if (outcome == AcquireOutcome.ACQUIRED) {
+				this.acquire.record(waited);
+			}
+		}
+
 	}
 
 }

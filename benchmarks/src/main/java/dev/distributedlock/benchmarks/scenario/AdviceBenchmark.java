@@ -32,6 +32,7 @@ import dev.distributedlock.interceptor.call.DistributedLockAdvisor;
 import dev.distributedlock.interceptor.call.ReactiveLockTransactions;
 import dev.distributedlock.interceptor.call.RowLocks;
 import dev.distributedlock.interceptor.call.TransactionLockAdvisor;
+import dev.distributedlock.interceptor.call.TransactionLockMeters;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import dev.distributedlock.internal.hook.LockTracer;
 import dev.distributedlock.internal.hook.LockTransactions;
@@ -212,7 +213,8 @@ public class AdviceBenchmark {
 						throw new IllegalStateException("There are no transactions");
 					}, () -> RowLocks.NONE, () -> LockTransactions.NONE,
 							() -> new LockSettings(LockOptions.NONE, Map.of()), () -> RequestThreads.Lookup.NONE,
-							() -> LockTracer.NONE, LockKeyDisplay.FINGERPRINT, System::nanoTime),
+							() -> LockTracer.NONE, () -> TransactionLockMeters.NONE, LockKeyDisplay.FINGERPRINT,
+							System::nanoTime),
 					0));
 			this.proxy = (Service) factory.getProxy();
 		}

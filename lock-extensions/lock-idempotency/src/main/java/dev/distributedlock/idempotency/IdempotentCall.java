@@ -118,6 +118,11 @@ final class IdempotentCall implements RowLock {
 		return false;
 	}
 
+	@Override
+	public boolean hasResult() {
+		return this.claim instanceof StoredResult;
+	}
+
 	/** Marks the point at which a {@link Restart} is handled. */
 	static void restartHere(ProxyMethodInvocation call) {
 		call.setUserAttribute(ENCLOSING, Optional.ofNullable(currentTransaction()));

@@ -114,7 +114,7 @@ class LockMetricsAutoConfigurationTests {
 	@Test
 	void withoutLocksThereAreNoMeters() {
 		this.runner.withBean(SimpleMeterRegistry.class, SimpleMeterRegistry::new)
-			.run((context) -> assertThat(context).doesNotHaveBean(LockMetrics.class));
+			.run((context) -> assertThat(context.getBean(MeterRegistry.class).getMeters()).isEmpty());
 	}
 
 	@Test

@@ -84,6 +84,12 @@ public interface RowLocks {
 		boolean acquire(MethodInvocation invocation, Supplier<Duration> left, boolean contended)
 				throws InterruptedException;
 
+		/**
+		 * Returns whether the acquired row has a result, so that the method does not run.
+		 * @return {@code true} for a repeated call
+		 */
+		boolean hasResult();
+
 	}
 
 }

@@ -49,6 +49,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.core.Ordered;
+import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -83,6 +84,8 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 
 	private final transient Supplier<LockTracer> tracer;
 
+	private final transient TransactionLockReporter reporter;
+
 	/**
 	 * Creates an advisor.
 	 * @param operations which methods are locked, and how
@@ -92,13 +95,14 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 	 * @param settings the lock options; requested by the first call
 	 * @param servers finds the web server's threads; requested by the first call
 	 * @param tracer records the waits; requested by the first call
+	 * @param meters counts the attempts; requested by the first call
 	 * @param keys how keys are displayed
 	 * @param nanos the monotonic clock, in nanoseconds
 	 */
 	public TransactionLockAdvisor(LockedMethodSource operations, Supplier<TransactionLocking> locking,
 			Supplier<RowLocks> rows, Supplier<LockTransactions> transactions, Supplier<LockSettings> settings,
-			Supplier<RequestThreads.Lookup> servers, Supplier<LockTracer> tracer, LockKeyDisplay keys,
-			LongSupplier nanos) {
+			Supplier<RequestThreads.Lookup> servers, Supplier<LockTracer> tracer,
+			Supplier<TransactionLockMeters> meters, LockKeyDisplay keys, LongSupplier nanos) {
 		this.operations = operations;
 		this.locking = locking;
 		this.rows = SingletonSupplier.of(rows);
@@ -106,6 +110,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 		this.settings = settings;
 		this.line = new TransactionLine(SingletonSupplier.of(servers));
 		this.tracer = SingletonSupplier.of(tracer);
+		this.reporter = new TransactionLockReporter(SingletonSupplier.of(meters), keys);
 		this.keys = keys;
 		this.nanos = nanos;
 		setOrder(Ordered.LOWEST_PRECEDENCE);
@@ -137,10 +142,10 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 			wait.contended = wait.inLine && !this.line.enter(call);
 		}
 		catch (InterruptedException ex) {
-			throw wait.failed(interrupted(call, ex));
+			throw wait.failed(notAcquired(wait, interrupted(call, ex)));
 		}
 		catch (LockBusyException ex) {
-			return operation.whenBusy().respond(wait.failed(ex));
+			return operation.whenBusy().respond(wait.failed(notAcquired(wait, ex)));
 		}
 		catch (RuntimeException ex) {
 			throw wait.failed(ex);
@@ -150,6 +155,10 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 			return invocation.proceed();
 		}
 		catch (Throwable ex) {
+			// Other failures belong to the method, or to advice such as an access check.
+			if (!wait.reported && ex instanceof CannotCreateTransactionException) {
+				this.reporter.notAcquired(call.requests(), wait.endAttempt(), ex);
+			}
 			// Counts only if the locks were not acquired.
 			throw wait.failed(ex);
 		}
@@ -187,12 +196,17 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 		LockedMethod operation = this.operations.of(invocation);
 		Object waited = ((ProxyMethodInvocation) invocation).getUserAttribute(CALL);
 		Wait wait = (waited instanceof Wait started) ? started : startWait(operation, invocation);
+		wait.beginAttempt();
 		try {
 			lock(wait, invocation);
 		}
 		catch (LockBusyException ex) {
-			return operation.whenBusy().respond(wait.failed(ex));
+			return operation.whenBusy().respond(wait.failed(notAcquired(wait, ex)));
 		}
+		catch (DistributedLockException ex) {
+			throw notAcquired(wait, ex);
+		}
+		this.reporter.acquired(wait.call.requests(), wait.endAttempt());
 		wait.end(null);
 		if (wait.inLine) {
 			this.line.locked(wait.call);
@@ -202,11 +216,27 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 			intercepted.lockedInTransaction(invocation, operation.location(), wait.locks, !wait.inLine);
 		}
 		try {
-			return operation.results().check((wait.row != null) ? wait.row.invoke(invocation) : invocation.proceed());
+			return operation.results()
+				.check((wait.row != null) ? runOrReplay(wait.row, invocation) : invocation.proceed());
 		}
 		catch (DistributedLockException ex) {
 			throw LockLosses.outOfBody(ex);
 		}
+	}
+
+	private @Nullable Object runOrReplay(RowLock row, MethodInvocation invocation) throws Throwable {
+		if (!row.hasResult()) {
+			this.reporter.running(row.request());
+			return row.invoke(invocation);
+		}
+		Object result = row.invoke(invocation);
+		this.reporter.replayed(row.request());
+		return result;
+	}
+
+	private <X extends DistributedLockException> X notAcquired(Wait wait, X failure) {
+		this.reporter.notAcquired(wait.pending, wait.endAttempt(), failure);
+		return failure;
 	}
 
 	private Call call(List<LockRequest> requests) {
@@ -225,8 +255,12 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 		Call call = wait.call;
 		List<LockKey> keys = wait.locks.stream().map(LockRequest::key).toList();
 		try {
-			boolean acquired = (keys.isEmpty() || this.locking.get().lock(keys, call.left()))
-					&& (wait.row == null || wait.row.acquire(invocation, call::left, wait.contended));
+			wait.pending = wait.locks;
+			boolean acquired = keys.isEmpty() || this.locking.get().lock(keys, call.left());
+			if (acquired && wait.row != null) {
+				wait.pending = List.of(wait.row.request());
+				acquired = wait.row.acquire(invocation, call::left, wait.contended);
+			}
 			if (!acquired) {
 				throw new LockBusyException(describe(call.requests()) + " not acquired within "
 						+ call.waitTime().toMillis() + " ms: another transaction holds it", call.name(),
@@ -270,6 +304,15 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 		/** Whether the wait in the line has timed out. */
 		private boolean contended;
 
+		/** The locks for which a failure is reported. */
+		private List<LockRequest> pending;
+
+		/** Whether the current attempt has been counted and logged. */
+		private boolean reported;
+
+		/** When the current attempt began, in nanoseconds since the call. */
+		private long attemptBegan;
+
 		Wait(Call call, List<LockRequest> locks, @Nullable RowLock row, boolean inLine,
 				@Nullable Consumer<@Nullable Throwable> span) {
 			this.call = call;
@@ -277,6 +320,23 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 			this.row = row;
 			this.inLine = inLine;
 			this.span = span;
+			this.pending = call.requests();
+		}
+
+		/**
+		 * Retry advice may repeat the transaction, and the time before that is no wait.
+		 */
+		void beginAttempt() {
+			if (this.reported) {
+				this.reported = false;
+				this.attemptBegan = this.call.waited().getAsLong();
+			}
+		}
+
+		/** Ends the current attempt, and returns its duration. */
+		Duration endAttempt() {
+			this.reported = true;
+			return Duration.ofNanos(this.call.waited().getAsLong() - this.attemptBegan);
 		}
 
 		void end(@Nullable Throwable failure) {
