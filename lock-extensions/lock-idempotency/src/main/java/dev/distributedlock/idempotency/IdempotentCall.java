@@ -67,8 +67,6 @@ final class IdempotentCall implements RowLock {
 
 	private final String id;
 
-	private final boolean onlyLock;
-
 	private final boolean skips;
 
 	private long restarts;
@@ -79,15 +77,13 @@ final class IdempotentCall implements RowLock {
 
 	/**
 	 * Creates a call.
-	 * @param onlyLock whether the method has no lock other than its row
 	 * @param skips whether a busy call returns instead of throwing an exception
 	 */
-	IdempotentCall(IdempotentCalls calls, IdempotentMethod method, List<LockKey> key, boolean onlyLock, boolean skips) {
+	IdempotentCall(IdempotentCalls calls, IdempotentMethod method, List<LockKey> key, boolean skips) {
 		this.calls = calls;
 		this.method = method;
 		this.key = key;
 		this.id = LockKey.digest(key.get(0), key.subList(1, key.size()).toArray());
-		this.onlyLock = onlyLock;
 		this.skips = skips;
 	}
 
@@ -136,7 +132,7 @@ final class IdempotentCall implements RowLock {
 
 	private Scope scope(boolean own) {
 		if (own) {
-			return this.onlyLock ? Scope.EMPTY : Scope.PRESERVED;
+			return Scope.OWN;
 		}
 		boolean continues = this.skips
 				|| !this.method.transaction().rollbackOn(new LockBusyException(this.method.name()));

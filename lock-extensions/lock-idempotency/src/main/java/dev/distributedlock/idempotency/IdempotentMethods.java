@@ -107,7 +107,7 @@ final class IdempotentMethods implements RowLocks {
 	@Override
 	public Optional<RowLock> forCall(LockedMethod operation, MethodInvocation invocation) {
 		return of(operation).map((method) -> new IdempotentCall(this.calls.get(), method, method.keyOf(invocation),
-				operation.locks().stream().allMatch(this::replaces), operation.whenBusy().skips()));
+				operation.whenBusy().skips()));
 	}
 
 }

@@ -69,12 +69,9 @@ enum ResultDialect {
 	},
 
 	/**
-	 * MySQL. Changing its lock timeout would take three more statements.
+	 * MySQL and MariaDB. Changing their lock timeout would take three more statements.
 	 */
 	MYSQL,
-
-	/** MariaDB. */
-	MARIADB,
 
 	/** H2, whose query timeout is a session setting, and does not end a wait. */
 	H2 {
@@ -106,8 +103,12 @@ enum ResultDialect {
 	/** Lock timeouts and canceled statements. */
 	private static final Set<String> TIMEOUT_STATES = Set.of("55P03", "57014", "70100", "HYT00");
 
-	/** A lock timeout and a failed {@code nowait}. */
-	private static final Set<Integer> MYSQL_TIMEOUTS = Set.of(1205, 3572);
+	private static final int MYSQL_LOCK_TIMEOUT = 1205;
+
+	/** Too many connections, in total or of one user, and a rejected password. */
+	private static final Set<Integer> MYSQL_LOGIN_FAILURES = Set.of(1040, 1203, 1045);
+
+	private static final int MYSQL_ACCOUNT_LIMIT = 1226;
 
 	/**
 	 * An old snapshot in MariaDB, H2, SQL Server and Oracle, and a deadlock in Oracle.
@@ -117,15 +118,14 @@ enum ResultDialect {
 	static ResultDialect of(Connection connection) throws SQLException {
 		return switch (ServerChecks.supportedDialect(connection)) {
 			case "postgresql" -> POSTGRESQL;
-			case "mysql" -> MYSQL;
-			case "mariadb" -> MARIADB;
+			case "mysql", "mariadb" -> MYSQL;
 			case "h2" -> H2;
 			default -> STANDARD;
 		};
 	}
 
 	boolean isMySql() {
-		return this == MYSQL || this == MARIADB;
+		return this == MYSQL;
 	}
 
 	/** Returns the insert for {@link #write}. */
@@ -199,11 +199,20 @@ enum ResultDialect {
 		String state = String.valueOf(failure.getSQLState());
 		// First, because Connector/J gives a lock timeout the state of a deadlock.
 		if (failure instanceof SQLTimeoutException || TIMEOUT_STATES.contains(state)
-				|| (isMySql() && MYSQL_TIMEOUTS.contains(failure.getErrorCode()))) {
+				|| (isMySql() && (failure.getErrorCode() == MYSQL_LOCK_TIMEOUT || isFailedCancellation(failure)))) {
 			return Optional.of(Claim.Outcome.BUSY);
 		}
 		return (state.startsWith("40") || CONFLICTS.contains(failure.getErrorCode()))
 				? Optional.of(Claim.Outcome.CONFLICT) : Optional.empty();
+	}
+
+	/**
+	 * Connector/J logs in again to cancel a statement. If that is refused, it throws this
+	 * failure in place of the timeout when the statement ends.
+	 */
+	private static boolean isFailedCancellation(SQLException failure) {
+		return MYSQL_LOGIN_FAILURES.contains(failure.getErrorCode()) || (failure.getErrorCode() == MYSQL_ACCOUNT_LIMIT
+				&& String.valueOf(failure.getMessage()).contains("connections"));
 	}
 
 }

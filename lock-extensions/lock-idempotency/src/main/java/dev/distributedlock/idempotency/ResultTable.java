@@ -19,7 +19,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -35,7 +34,6 @@ import javax.sql.DataSource;
 import dev.distributedlock.idempotency.Claim.StoredResult;
 import dev.distributedlock.internal.jdbc.UniqueKey;
 import dev.distributedlock.store.jdbc.ServerChecks;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.dao.PessimisticLockingFailureException;
@@ -121,37 +119,15 @@ final class ResultTable {
 	 * Writes the row of a call, unless it has a result. If that fails, the database may
 	 * have aborted the transaction.
 	 * @param wait how long a statement may wait for another transaction
-	 * @param start a savepoint that precedes all statements of the transaction, if there
-	 * is one
 	 */
-	Claim claim(Connection connection, String id, IdempotentMethod method, Duration wait, @Nullable Savepoint start)
-			throws SQLException {
+	Claim claim(Connection connection, String id, IdempotentMethod method, Duration wait) throws SQLException {
 		ResultDialect dialect = ResultDialect.of(connection);
 		try {
-			Optional<StoredResult> known = (start != null && dialect.isMySql())
-					? probe(connection, dialect, id, wait, start) : Optional.empty();
-			return known.isPresent() ? known.get() : write(connection, dialect, id, method, wait);
+			return write(connection, dialect, id, method, wait);
 		}
 		catch (SQLException ex) {
 			return dialect.outcomeOf(ex).orElseThrow(() -> ex);
 		}
-	}
-
-	/**
-	 * Fails if the row is locked. An insert into InnoDB would wait for at least a second,
-	 * and inherit a gap lock if the row is rolled back. This query locks the gap, too,
-	 * but a rollback to before the first statement releases it.
-	 */
-	private Optional<StoredResult> probe(Connection connection, ResultDialect dialect, String id, Duration wait,
-			Savepoint start) throws SQLException {
-		// The driver of MariaDB would log a warning for each poll.
-		boolean waits = dialect == ResultDialect.MARIADB && wait.toSeconds() > 0;
-		Optional<StoredResult> known = find(connection, waits ? " for update wait 1" : " for update nowait", id,
-				this.clock.millis());
-		if (known.isEmpty()) {
-			connection.rollback(start);
-		}
-		return known;
 	}
 
 	private Claim write(Connection connection, ResultDialect dialect, String id, IdempotentMethod method, Duration wait)

@@ -69,10 +69,10 @@ final class RowClaims {
 			boolean repeats = holder != null
 					&& (scope != Scope.JOINED || exceedsSocketTimeout(connection, wait.next()));
 			Claim claim = repeats ? claimInSlices(connection, id, method, scope, wait)
-					: this.results.claim(connection, id, method, wait.next(), null);
+					: this.results.claim(connection, id, method, wait.next());
 			intact = claim.isSettled() || (repeats && claim == Claim.Outcome.BUSY);
 			if (claim.isSettled()) {
-				// Not before the claim, which must be the first statement, nor after the
+				// Not before the claim, whose wait would age the snapshot, nor after the
 				// method, whose result could not be rolled back.
 				this.database.check(connection, this.results.name(), this.results::checkLocking);
 			}
@@ -100,14 +100,13 @@ final class RowClaims {
 			throws SQLException, InterruptedException {
 		Savepoint start = connection.setSavepoint();
 		for (long retries = 0;; retries++) {
-			Claim claim = this.results.claim(connection, id, method, Collections.min(List.of(wait.next(), SLICE)),
-					(scope == Scope.EMPTY) ? start : null);
+			Claim claim = this.results.claim(connection, id, method, Collections.min(List.of(wait.next(), SLICE)));
 			if (claim == Claim.Outcome.CONFLICT || (claim == Claim.Outcome.BUSY && !rollBack(connection, start))) {
 				return Claim.Outcome.CONFLICT;
 			}
 			if (claim.isSettled() || wait.left().get().isZero()) {
 				// Otherwise, each call of a batch would be nested in the previous one.
-				if (scope != Scope.EMPTY && ResultDialect.of(connection) != ResultDialect.STANDARD) {
+				if (scope != Scope.OWN && ResultDialect.of(connection) != ResultDialect.STANDARD) {
 					connection.releaseSavepoint(start);
 				}
 				return claim;
@@ -184,12 +183,12 @@ final class RowClaims {
 	/** What is known about the transaction of a claim. */
 	enum Scope {
 
-		/** The call has begun it, and it has not run a statement. */
-		EMPTY,
+		/** The call has begun it. */
+		OWN,
 
 		/**
-		 * It must survive a timeout, because it has the call's other locks, or commits
-		 * although the key is busy.
+		 * It belongs to a caller, and must survive a timeout, because it commits although
+		 * the key is busy.
 		 */
 		PRESERVED,
 

@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockInterruptedException;
+import dev.distributedlock.LockKey;
 import dev.distributedlock.idempotency.IdempotencyIntegrationTests.Database;
 import dev.distributedlock.idempotency.Instance.Charge;
 import dev.distributedlock.idempotency.Instance.Charges;
@@ -305,12 +306,39 @@ class DuplicateCallsIntegrationTests {
 		}
 	}
 
+	/** Connector/J opens another connection to cancel a statement. */
+	@ParameterizedTest
+	@ValueSource(strings = { "identified by 'rotated'", "with max_user_connections 1" })
+	void duplicateGetsTheResultIfTheServerRefusesNewConnections(String change) throws Exception {
+		assumeTrue(this.database == Database.MYSQL, "Other drivers need no second login");
+		String user = "u" + this.key.substring(0, 8);
+		this.a.jdbc().execute("create user " + user + " with max_user_connections 9");
+		this.a.jdbc().execute("grant all on *.* to " + user);
+		try (Instance instance = new Instance(this.database, "spring.datasource.username=" + user,
+				"spring.datasource.hikari.maximum-pool-size=1")) {
+			this.a.jdbc().execute("alter user " + user + " " + change);
+			this.a.jdbc().execute("flush privileges");
+			Running first = running(Charges::patient, this.key);
+			Future<String> duplicate = async(() -> charge(instance, Charges::patient, this.key));
+			awaitWaiters(1);
+			Awaitility.await().during(Duration.ofMillis(1500)).until(() -> !duplicate.isDone());
+			assertThat(first.commit()).isEqualTo(duplicate.get());
+		}
+	}
+
 	/**
 	 * An insert that waits in InnoDB inherits a gap lock from the row that is rolled
-	 * back.
+	 * back, as with any unique key. The gap ends at the neighboring rows.
 	 */
 	@Test
-	void duplicateThatRunsAfterAFailureBlocksNoOtherKey() throws Exception {
+	void duplicateThatRunsAfterAFailureBlocksAtMostItsGap() throws Exception {
+		if (isInnoDb()) {
+			String prefix = LockKey.digest("patient", this.key).substring(0, 40);
+			for (String neighbor : List.of(prefix, prefix + "~")) {
+				this.a.jdbc()
+					.update("insert into idempotent_answer values (?, 'other', '', '1', ?)", neighbor, Long.MAX_VALUE);
+			}
+		}
 		Running first = running(Charges::patient, this.key);
 		Future<String> duplicate = async(
 				() -> this.b.call(Charges::patient, this.key, () -> charge(this.b, Charges::separate, "other")));
@@ -321,16 +349,30 @@ class DuplicateCallsIntegrationTests {
 
 	/** The shortest timeout of MySQL is a second. */
 	@Test
-	void duplicatesWithoutAWaitTimeDoNotWait() throws Exception {
+	void duplicatesWithoutAWaitTimeWaitOnlyForTheShortestTimeout() throws Exception {
 		Running first = running(Charges::impatient, this.key);
 		long start = System.nanoTime();
-		for (int i = 0; i < 10; i++) {
+		for (int i = 0; i < (isInnoDb() ? 1 : 10); i++) {
 			assertBusy(() -> charge(this.a, Charges::impatient, this.key));
 			assertBusy(() -> charge(this.b, Charges::impatient, this.key));
 		}
 		assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(10));
 		assertBusy(() -> this.b.inTransaction(() -> charge(this.b, Charges::impatient, this.key)));
 		first.commit();
+	}
+
+	/** A locking read before the insert would make them exclude each other. */
+	@Test
+	void replaysWithoutAWaitTimeDoNotBlockEachOther() throws Exception {
+		String result = charge(this.a, Charges::impatient, this.key);
+		this.a.inTransaction(() -> {
+			charge(this.a, Charges::impatient, this.key);
+			return assertThat(async(() -> charge(this.b, Charges::impatient, this.key)).get()).isEqualTo(result);
+		});
+	}
+
+	private boolean isInnoDb() {
+		return this.database == Database.MYSQL || this.database == Database.MARIADB;
 	}
 
 	private void assertBusy(ThrowingCallable call) {
@@ -522,7 +564,7 @@ class DuplicateCallsIntegrationTests {
 		this.a.jdbc().update("update idempotent_answer set expires_at = 1");
 	}
 
-	/** A duplicate that polls is not visible in the database. */
+	/** Between two attempts, a duplicate is not visible in the database. */
 	private void awaitWaiters(int expected) {
 		Awaitility.await("the duplicates")
 			.pollInterval(Duration.ofMillis(20))

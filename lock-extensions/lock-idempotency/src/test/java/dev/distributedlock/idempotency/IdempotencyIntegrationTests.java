@@ -621,9 +621,9 @@ class IdempotencyIntegrationTests {
 
 		POSTGRESQL(DatabaseServer.POSTGRESQL, "set local idle_in_transaction_session_timeout = '1s'"),
 
-		MYSQL(DatabaseServer.MYSQL, "set session wait_timeout = 1"),
+		MYSQL(DatabaseServer.MYSQL, "set session wait_timeout = 4"),
 
-		MARIADB(DatabaseServer.MARIADB, "set session idle_transaction_timeout = 1"),
+		MARIADB(DatabaseServer.MARIADB, "set session idle_transaction_timeout = 4"),
 
 		H2(null, null);
 

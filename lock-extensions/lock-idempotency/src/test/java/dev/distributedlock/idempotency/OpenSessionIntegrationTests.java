@@ -16,13 +16,17 @@
 package dev.distributedlock.idempotency;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
 import javax.sql.DataSource;
 
 import dev.distributedlock.LockBusyException;
+import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.idempotency.IdempotencyIntegrationTests.Database;
 import dev.distributedlock.idempotency.Instance.Charges;
 import jakarta.persistence.Entity;
@@ -33,6 +37,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import org.springframework.context.annotation.Bean;
 import org.springframework.orm.jpa.EntityManagerHolder;
@@ -40,12 +45,14 @@ import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.function.ThrowingBiFunction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for duplicates whose request has loaded entities, which a rollback would detach.
+ * Tests for calls whose request has loaded entities, which a rollback would detach.
  */
 @Tag("merge")
 class OpenSessionIntegrationTests {
@@ -59,7 +66,8 @@ class OpenSessionIntegrationTests {
 						"spring.datasource.hikari.transaction-isolation=TRANSACTION_" + isolation)) {
 			first.jdbc().execute("create table if not exists wallet (id varchar(36) primary key)");
 			first.jdbc().update("insert into wallet values (?)", key);
-			FutureTask<Boolean> duplicate = new FutureTask<>(() -> request(second, key));
+			FutureTask<Boolean> duplicate = new FutureTask<>(
+					() -> request(second, key, () -> second.call(Charges::patient, key, () -> null)));
 			first.call(Charges::patient, key, () -> {
 				new Thread(duplicate).start();
 				// Longer than the timeout of one statement.
@@ -80,12 +88,50 @@ class OpenSessionIntegrationTests {
 		}
 	}
 
-	private static boolean request(Instance instance, String key) throws Exception {
+	/**
+	 * Without auto-commit, the earlier read belongs to the transaction of the call. In an
+	 * empty table, a gap lock would block all other keys.
+	 */
+	@ParameterizedTest
+	@EnumSource(names = { "MYSQL", "MARIADB" })
+	void distinctKeysRunTogetherAfterAReadAsWithAUniqueKey(Database database) throws Exception {
+		try (Instance instance = new Instance(database,
+				"spring.main.sources=" + Jpa.class.getName() + "," + Slots.class.getName(),
+				"spring.datasource.hikari.auto-commit=false")) {
+			String wallet = UUID.randomUUID().toString();
+			instance.jdbc().execute("create table if not exists wallet (id varchar(36) primary key)");
+			instance.jdbc().execute("create table if not exists processed (id varchar(64) primary key)");
+			instance.jdbc().execute("truncate table processed");
+			instance.jdbc().execute("truncate table idempotent_answer");
+			instance.inTransaction(() -> instance.jdbc().update("insert into wallet values (?)", wallet));
+			assertRunTogether(instance, wallet, (key, work) -> instance.inTransaction(() -> {
+				instance.jdbc().update("insert ignore into processed values (?)", key);
+				return work.call();
+			}));
+			assertRunTogether(instance, wallet, instance.bean(Slots.class)::locked);
+			assertRunTogether(instance, wallet, (key, work) -> instance.call(Charges::patient, key, work));
+		}
+	}
+
+	private static void assertRunTogether(Instance instance, String wallet,
+			ThrowingBiFunction<String, Callable<?>, ?> once) {
+		// Constant, because random keys could share a slot.
+		List<String> keys = List.of("a", "b", "c", "d");
+		CyclicBarrier inside = new CyclicBarrier(keys.size());
+		Callable<?> work = () -> inside.await(20, TimeUnit.SECONDS);
+		List<FutureTask<Boolean>> requests = keys.stream()
+			.map((key) -> new FutureTask<>(() -> request(instance, wallet, () -> once.apply(key, work))))
+			.toList();
+		requests.forEach((request) -> new Thread(request).start());
+		assertThat(requests).allSatisfy((request) -> assertThat(request).succeedsWithin(Duration.ofMinutes(1)));
+	}
+
+	private static boolean request(Instance instance, String key, Callable<?> work) throws Exception {
 		EntityManagerFactory factory = instance.bean(EntityManagerFactory.class);
 		try (EntityManager session = factory.createEntityManager()) {
 			TransactionSynchronizationManager.bindResource(factory, new EntityManagerHolder(session));
 			Wallet wallet = session.find(Wallet.class, key);
-			instance.call(Charges::patient, key, () -> null);
+			work.call();
 			return session.contains(wallet);
 		}
 	}
@@ -95,6 +141,16 @@ class OpenSessionIntegrationTests {
 
 		@Id
 		String id;
+
+	}
+
+	static class Slots {
+
+		@Transactional
+		@DistributedLock(name = "slots", key = "#key", inTransaction = true)
+		public Object locked(String key, Callable<?> work) throws Exception {
+			return work.call();
+		}
 
 	}
 
