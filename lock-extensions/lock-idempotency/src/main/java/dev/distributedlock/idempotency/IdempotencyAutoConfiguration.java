@@ -46,6 +46,7 @@ import tools.jackson.databind.json.JsonMapper;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -96,8 +97,9 @@ public final class IdempotencyAutoConfiguration {
 
 	@Bean("dev.distributedlock.idempotencyStartup")
 	IdempotencyStartup distributedLockIdempotencyStartup(LockedMethodSource operations,
-			ObjectProvider<IdempotentCalls> calls) {
-		return new IdempotencyStartup(operations, calls, new TimerThread("distributed-lock-answers"));
+			ObjectProvider<IdempotentCalls> calls, ConfigurableListableBeanFactory beans) {
+		return new IdempotencyStartup(operations, calls, new SharedResultsReport(beans),
+				new TimerThread("distributed-lock-answers"));
 	}
 
 	@Bean("dev.distributedlock.idempotentCalls")

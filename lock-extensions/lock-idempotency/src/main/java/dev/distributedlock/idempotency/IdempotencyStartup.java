@@ -18,6 +18,7 @@ package dev.distributedlock.idempotency;
 import java.lang.reflect.Field;
 import java.lang.reflect.Parameter;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -51,27 +52,34 @@ final class IdempotencyStartup implements SmartInitializingSingleton, AutoClosea
 
 	private final ObjectProvider<IdempotentCalls> calls;
 
+	private final SharedResultsReport sharedResults;
+
 	private final TimerThread timer;
 
 	private volatile boolean closed;
 
-	IdempotencyStartup(LockedMethodSource operations, ObjectProvider<IdempotentCalls> calls, TimerThread timer) {
+	IdempotencyStartup(LockedMethodSource operations, ObjectProvider<IdempotentCalls> calls,
+			SharedResultsReport sharedResults, TimerThread timer) {
 		this.operations = operations;
 		this.calls = calls;
+		this.sharedResults = sharedResults;
 		this.timer = timer;
 	}
 
 	@Override
 	public void afterSingletonsInstantiated() {
 		Map<String, IdempotentMethod> methods = new HashMap<>();
+		Map<Class<?>, List<IdempotentMethod>> byClass = new HashMap<>();
 		this.operations.forEachClass((type, operations) -> operations.forEach(
 				(called, operation) -> IdempotentMethod.of(operation, this.operations.strings()).ifPresent((method) -> {
 					add(method, methods);
+					byClass.computeIfAbsent(type, (key) -> new ArrayList<>()).add(method);
 					rejectCalls(method, SelfInvocations.find(type, Map.of(called, operation)));
 				})));
 		if (methods.isEmpty()) {
 			return;
 		}
+		this.sharedResults.log(byClass);
 		IdempotentCalls prepared = this.calls.getObject();
 		methods.values().forEach(prepared.json()::checkType);
 		methods.values().forEach(IdempotencyStartup::reportFields);
