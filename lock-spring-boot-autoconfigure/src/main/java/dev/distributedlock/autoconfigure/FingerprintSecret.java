@@ -19,6 +19,8 @@ import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.store.ConfiguredValues;
 import dev.distributedlock.internal.Sha256;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -34,17 +36,25 @@ final class FingerprintSecret implements BeanPostProcessor, PriorityOrdered {
 
 	private static final String PROPERTY = "distributed-lock.logging.secret";
 
+	private static final Logger logger = LoggerFactory.getLogger(FingerprintSecret.class);
+
 	FingerprintSecret(Environment environment) {
 		Binder.get(environment).bind(PROPERTY, String.class).ifBound(FingerprintSecret::use);
 	}
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		// Unlike the environment, the bound properties include the values of a
-		// placeholder
-		// configurer, and the results of the application's converters.
+		// Unlike the environment, these include the results of placeholder configurers
+		// and of the application's converters.
 		if (bean instanceof DistributedLockProperties properties) {
-			use(properties.logging().secret());
+			String secret = properties.logging().secret();
+			use(secret);
+			// Spring Boot binds an unresolved placeholder as it is.
+			if (secret != null && secret.matches("\\$\\{[\\w.-]+}")) {
+				logger.warn(
+						"'{}' is a placeholder without a value, so anyone can guess the secret. Define the variable that it names",
+						PROPERTY);
+			}
 		}
 		return bean;
 	}

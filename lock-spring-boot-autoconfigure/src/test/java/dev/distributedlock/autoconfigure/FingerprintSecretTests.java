@@ -34,6 +34,7 @@ import dev.distributedlock.internal.Sha256;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -45,6 +46,8 @@ import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.env.EnvironmentEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -131,6 +134,15 @@ class FingerprintSecretTests {
 		this.application.withPropertyValues(PROPERTY + "=${vault.secret}")
 			.withBean(PropertySourcesPlaceholderConfigurer.class, () -> configurer)
 			.run((context) -> assertThat(fingerprint()).isEqualTo("sha256/4dc66472"));
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void onlyAPlaceholderWithoutAValueCausesAWarning(CapturedOutput output) {
+		mayComeFromAPlaceholderConfigurer();
+		assertThat(output).doesNotContain(PROPERTY);
+		this.application.withPropertyValues(PROPERTY + "=${UNDEFINED_SECRET}")
+			.run((context) -> assertThat(output).containsOnlyOnce("placeholder without a value"));
 	}
 
 	private static String fingerprint() {
