@@ -27,11 +27,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.distributedlock.interceptor.TypeHierarchy;
 
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
@@ -43,8 +47,10 @@ import org.springframework.util.StringUtils;
  *
  * @param fields the fields, including inherited ones, in the same order in every JVM
  * @param getters the getters of those fields that have one, with their fields
+ * @param hierarchy the class and all its supertypes
+ * @param entity whether it is a JPA entity, or a proxy of one
  */
-record DataFields(List<Field> fields, Map<Method, Field> getters) {
+record DataFields(List<Field> fields, Map<Method, Field> getters, Set<Class<?>> hierarchy, boolean entity) {
 
 	/** The fields of their collections only store the elements. */
 	private static final Pattern COLLECTION_LIBRARIES = Pattern
@@ -53,7 +59,9 @@ record DataFields(List<Field> fields, Map<Method, Field> getters) {
 	private static final Map<Class<?>, DataFields> cache = new ConcurrentReferenceHashMap<>();
 
 	static DataFields of(Class<?> type) {
-		return cache.computeIfAbsent(type, DataFields::find);
+		// computeIfAbsent() locks even if the entry exists.
+		DataFields known = cache.get(type);
+		return (known != null) ? known : cache.computeIfAbsent(type, DataFields::find);
 	}
 
 	private static DataFields find(Class<?> type) {
@@ -69,7 +77,8 @@ record DataFields(List<Field> fields, Map<Method, Field> getters) {
 		}
 		Map<Method, Field> getters = new LinkedHashMap<>();
 		fields.forEach((field) -> getter(field, type).ifPresent((getter) -> getters.putIfAbsent(getter, field)));
-		return new DataFields(fields, getters);
+		return new DataFields(fields, getters, TypeHierarchy.of(type),
+				MergedAnnotations.from(type, SearchStrategy.SUPERCLASS).isPresent("jakarta.persistence.Entity"));
 	}
 
 	/**

@@ -16,6 +16,8 @@
 package dev.distributedlock.idempotency;
 
 import java.io.Serializable;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URL;
@@ -38,6 +40,7 @@ import java.util.TimeZone;
 import java.util.UUID;
 
 import org.springframework.util.SerializationUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * The data of JDK objects, whose fields are closed to reflection.
@@ -79,6 +82,15 @@ final class JdkValues {
 			return address.getHostAddress();
 		}
 		return Base64.getEncoder().encodeToString(bytes(value));
+	}
+
+	/** As {@link BigDecimal#stripTrailingZeros()}, which divides once for each zero. */
+	static BigDecimal withoutTrailingZeros(BigDecimal number) {
+		String digits = number.unscaledValue().toString();
+		int zeros = digits.length() - StringUtils.trimTrailingCharacter(digits, '0').length();
+		return (number.signum() != 0)
+				? number.setScale(Math.subtractExact(number.scale(), zeros), RoundingMode.UNNECESSARY)
+				: BigDecimal.ZERO;
 	}
 
 	private static byte[] bytes(Object value) {

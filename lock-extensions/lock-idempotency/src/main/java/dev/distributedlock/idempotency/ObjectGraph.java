@@ -20,13 +20,10 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
-import java.nio.ByteBuffer;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +35,6 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
-import dev.distributedlock.interceptor.TypeHierarchy;
-import dev.distributedlock.internal.Sha256;
 import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Id;
 import org.hibernate.collection.spi.PersistentCollection;
@@ -61,26 +56,30 @@ import org.springframework.util.ClassUtils;
  * keys are not part of a path, because clients choose them. All values at a path go into
  * its digest in traversal order. This is unambiguous because every token has a
  * length, and the classes and sizes in the shorter paths determine where a value belongs.
+ *
+ * A shared object equals separate copies, so it is visited once for each reference, which can be
+ * exponential. A budget keeps that work in proportion to the data.
  */
 final class ObjectGraph {
-
-	/** A recursive type can be nested as deeply as a client likes. */
-	private static final int MAX_PATH = 200;
 
 	/** As in Jackson, and well below what overflows the stack. */
 	private static final int MAX_DEPTH = 500;
 
-	/**
-	 * Shared objects are visited once for each path to them, which can be exponential.
-	 */
-	private static final int MAX_REVISITS = 1_000_000;
+	/** The steps that any value may spend on objects that were visited before. */
+	private static final int FREE_STEPS = 4_000_000;
+
+	/** The further such steps that each step on new data permits. */
+	private static final int STEPS_PER_NEW_STEP = 100;
+
+	private static final int CHARS_PER_STEP = 32;
 
 	/** Types whose fields change with use, and the methods that return their data. */
 	private static final Map<String, String> ACCESSORS = Map.of("com.google.protobuf.MessageLite", "toByteArray",
-			"org.springframework.util.MimeType", "toString", "org.springframework.http.HttpHeaders", "headerSet",
-			// It has the time of the authentication, which is repeated for each stateless
-			// request.
-			"org.springframework.security.core.authority.FactorGrantedAuthority", "getAuthority");
+			"org.springframework.util.MimeType", "toString", "org.springframework.http.HttpHeaders", "headerSet");
+
+	/** The lambdas that are values, and the methods that return their data. */
+	private static final Map<String, String> LAMBDAS = Map.of("java.security.Principal", "getName",
+			"org.springframework.security.core.GrantedAuthority", "getAuthority");
 
 	private static final boolean HIBERNATE = ClassUtils.isPresent("org.hibernate.Hibernate",
 			ObjectGraph.class.getClassLoader());
@@ -91,9 +90,13 @@ final class ObjectGraph {
 
 	private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
 
-	private int revisits;
+	private long budget = FREE_STEPS;
 
-	private Map<String, MessageDigest> digests = new TreeMap<>();
+	private boolean revisiting;
+
+	private boolean inUser;
+
+	private PathDigests digests = new PathDigests();
 
 	private ObjectGraph(boolean result) {
 		this.result = result;
@@ -108,6 +111,13 @@ final class ObjectGraph {
 		return new ObjectGraph(false).digests(name, declared, value);
 	}
 
+	/** Returns the digests of a part of a {@link Users user} by path. */
+	static SortedMap<String, String> ofUser(String name, @Nullable Object value) {
+		ObjectGraph graph = new ObjectGraph(false);
+		graph.inUser = true;
+		return graph.digests(name, ResolvableType.NONE, value);
+	}
+
 	/**
 	 * Returns the digests of a result by path.
 	 * @throws UnreadableException if a part of it is not a value
@@ -117,11 +127,10 @@ final class ObjectGraph {
 	}
 
 	private SortedMap<String, String> digests(String path, ResolvableType declared, @Nullable Object value) {
-		Map<String, MessageDigest> outer = this.digests;
-		this.digests = new TreeMap<>();
+		PathDigests outer = this.digests;
+		this.digests = new PathDigests();
 		add(path, declared, value);
-		SortedMap<String, String> found = new TreeMap<>();
-		this.digests.forEach((each, digest) -> found.put(each, HexFormat.of().formatHex(digest.digest())));
+		SortedMap<String, String> found = this.digests.finish();
 		this.digests = outer;
 		return found;
 	}
@@ -131,6 +140,8 @@ final class ObjectGraph {
 			write(path, "null");
 			return;
 		}
+		boolean wasRevisiting = this.revisiting;
+		boolean wasInUser = this.inUser;
 		try {
 			if (HIBERNATE && !this.result && Lazy.add(this, path, declared, value)) {
 				return;
@@ -141,8 +152,10 @@ final class ObjectGraph {
 			}
 			else if (DataFields.isJdk(value.getClass()) && !isContainer(value)) {
 				writeClass(path, declared, value.getClass());
-				write(path, JdkValues
-					.text((value instanceof BigDecimal number && !this.result) ? number.stripTrailingZeros() : value));
+				String text = JdkValues.text((value instanceof BigDecimal number && !this.result)
+						? JdkValues.withoutTrailingZeros(number) : value);
+				this.revisiting |= text.length() > CHARS_PER_STEP && !this.visited.add(value);
+				write(path, text);
 			}
 			else if (this.ancestors.containsKey(value)) {
 				write(path, "cycle " + (this.ancestors.size() - this.ancestors.get(value)));
@@ -159,6 +172,10 @@ final class ObjectGraph {
 		catch (ReflectiveOperationException | RuntimeException ex) {
 			throw unreadable(path, value, ex);
 		}
+		finally {
+			this.revisiting = wasRevisiting;
+			this.inUser = wasInUser;
+		}
 	}
 
 	private static boolean isContainer(Object value) {
@@ -168,10 +185,10 @@ final class ObjectGraph {
 	}
 
 	private void enter(String path, Object value) {
-		if (this.ancestors.size() >= MAX_DEPTH || (!this.visited.add(value) && ++this.revisits > MAX_REVISITS)) {
-			throw new UnreadableException("'" + path + "' is nested more than " + MAX_DEPTH
-					+ " levels deep, or has too many references to the same objects", null);
+		if (this.ancestors.size() >= MAX_DEPTH) {
+			throw new UnreadableException("'" + path + "' is nested more than " + MAX_DEPTH + " levels deep", null);
 		}
+		this.revisiting = this.revisiting || !this.visited.add(value);
 		this.ancestors.put(value, this.ancestors.size());
 	}
 
@@ -216,12 +233,13 @@ final class ObjectGraph {
 			}
 		}
 		if (value instanceof Map<?, ?> map) {
-			addEntries(path, declared.asMap(), map);
+			addEntries(path, declared.asMap(), this.inUser ? Users.withoutClaimsOfOneToken(map) : map);
 			return;
 		}
 		ResolvableType element = declared.asCollection().getGeneric(0);
 		List<?> elements = new ArrayList<>((Collection<?>) value);
-		if (value instanceof Set) {
+		// The order of authorities and roles varies between authentications.
+		if (value instanceof Set || this.inUser) {
 			List<String> sorted = new ArrayList<>();
 			for (Object each : elements) {
 				sorted.add(digests(path, element, each).toString());
@@ -257,17 +275,21 @@ final class ObjectGraph {
 	}
 
 	private void addObject(String path, ResolvableType declared, Object value) throws ReflectiveOperationException {
-		for (Class<?> type : TypeHierarchy.of(value.getClass())) {
-			String accessor = ACCESSORS.get(type.getName());
+		for (Class<?> type : DataFields.of(value.getClass()).hierarchy()) {
+			this.inUser |= !this.result && Users.describesUser(type);
+			String accessor = (value.getClass().isHidden() ? LAMBDAS : ACCESSORS).get(type.getName());
 			if (accessor != null) {
-				writeClass(path, declared, value.getClass());
+				writeClass(path, declared, value.getClass().isHidden() ? type : value.getClass());
 				add(path, declared,
 						ClassUtils.getPubliclyAccessibleMethodIfPossible(type.getMethod(accessor), null).invoke(value));
 				return;
 			}
-			if (IncomparableTypes.contains(type) || type.isHidden() || (DataFields.isJdk(type) && hasState(type))) {
+			if (IncomparableTypes.contains(type) || (DataFields.isJdk(type) && hasState(type))) {
 				throw unreadable(path, value, null);
 			}
+		}
+		if (value.getClass().isHidden()) {
+			throw unreadable(path, value, null);
 		}
 		addFields(path, declared, value);
 	}
@@ -283,14 +305,15 @@ final class ObjectGraph {
 		DataFields data = DataFields.of(type);
 		data.initialize(value);
 		for (Field field : data.fields()) {
-			String further = (path.length() < MAX_PATH) ? path + "." + field.getName() : path;
+			String further = this.digests.below(path, field.getName());
 			field.setAccessible(true);
 			// hashCode() is called first, which fills such a cache.
 			if (DataFields.mayCacheHashCode(field) && Integer.valueOf(value.hashCode()).equals(field.get(value))) {
 				write(further, "hash code");
 			}
 			else {
-				add(further, ResolvableType.forField(field, owner), field.get(value));
+				add(further, ResolvableType.forField(field, owner),
+						this.inUser ? Users.lastingValue(field, value) : field.get(value));
 			}
 		}
 	}
@@ -301,11 +324,13 @@ final class ObjectGraph {
 		write(path, same ? "declared" : "class " + actual.getName());
 	}
 
-	/** As UTF-16 code units: an encoder would replace unpaired surrogates. */
 	private void write(String path, String token) {
-		ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES + Character.BYTES * token.length());
-		bytes.putInt(token.length()).asCharBuffer().put(token);
-		this.digests.computeIfAbsent(path, (first) -> Sha256.fresh()).update(bytes.array());
+		long steps = 1L + token.length() / CHARS_PER_STEP;
+		this.budget += this.revisiting ? -steps : STEPS_PER_NEW_STEP * steps;
+		if (this.budget < 0) {
+			throw new UnreadableException("'" + path + "' has too many references to the same objects", null);
+		}
+		this.digests.write(path, token);
 	}
 
 	private static UnreadableException unreadable(String path, Object value, @Nullable Throwable cause) {

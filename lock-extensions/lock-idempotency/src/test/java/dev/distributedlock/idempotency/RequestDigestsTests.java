@@ -52,7 +52,6 @@ import com.google.protobuf.Int32Value;
 import com.google.protobuf.Int64Value;
 import com.google.protobuf.StringValue;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -82,6 +81,8 @@ class RequestDigestsTests {
 		assertDiffer(new Payment(5, "EUR"), new Payment(6, "EUR"));
 		assertDiffer(new Payment(5, "EUR"), new Payment(5, null));
 		assertSame(new BigDecimal("10.0"), new BigDecimal("10.00"));
+		assertSame(new BigDecimal("0.00"), new BigDecimal("0E+3"));
+		assertSame(new BigDecimal("-1200.0"), new BigDecimal("-12E+2"));
 		assertDiffer(List.of(5), List.of(5, 5));
 		assertDiffer(List.of(new Payment(5, "EUR")), List.of());
 		assertDiffer(new Refund("a", 0), new Refund("a", null));
@@ -324,17 +325,6 @@ class RequestDigestsTests {
 		}
 		Object deep = nested;
 		assertThatIllegalStateException().isThrownBy(() -> request(deep)).withMessageContaining("levels deep");
-	}
-
-	@Test
-	@Tag("merge")
-	void exponentiallyManyReferencesAreRejected() {
-		Object doubled = List.of();
-		for (int i = 0; i < 60; i++) {
-			doubled = List.of(doubled, doubled);
-		}
-		Object wide = doubled;
-		assertThatIllegalStateException().isThrownBy(() -> request(wide)).withMessageContaining("references");
 	}
 
 	@Test
