@@ -23,6 +23,7 @@ import javax.sql.DataSource;
 
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.settings.DatabaseSchema;
+import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.store.StartupDatabase;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
 import dev.distributedlock.autoconfigure.store.TableCreation;
@@ -105,8 +106,8 @@ public final class IdempotencyAutoConfiguration {
 	@Bean("dev.distributedlock.idempotentCalls")
 	@Lazy
 	IdempotentCalls distributedLockIdempotentCalls(ObjectProvider<TransactionDatabase> available,
-			JdbcLockStoreProperties properties, ObjectProvider<JsonMapper> json, ObjectProvider<Outcomes> outcomes,
-			BeanFactory beans, Environment environment) {
+			DistributedLockProperties general, JdbcLockStoreProperties properties, ObjectProvider<JsonMapper> json,
+			ObjectProvider<Outcomes> outcomes, BeanFactory beans, Environment environment) {
 		TransactionDatabase database = available.getIfAvailable(() -> {
 			throw new StoreStartupException("@Idempotent needs a relational database, but the application has none.",
 					"Add a dependency on 'org.springframework.boot:spring-boot-starter-jdbc', and set 'spring.datasource.*' or define a DataSource bean.",
@@ -121,6 +122,7 @@ public final class IdempotencyAutoConfiguration {
 				: ApplicationDataSource.isRouting(dataSource) ? Databases.DEFAULT_AND_OTHERS : Databases.ONE;
 		List<Outcomes> all = outcomes.stream().toList();
 		return new IdempotentCalls(results, new RowClaims(database, results), databases,
+				new StoredRequests(general.logging().secret()),
 				new ResultJson(json.getIfAvailable(JsonMapper::shared), Jackson2Responses.find(beans, environment)),
 				(name, outcome, calls) -> all.forEach((each) -> each.add(name, outcome, calls)));
 	}

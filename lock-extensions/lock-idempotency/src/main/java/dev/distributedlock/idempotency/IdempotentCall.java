@@ -75,6 +75,8 @@ final class IdempotentCall implements RowLock {
 
 	private Claim claim = Claim.Outcome.BUSY;
 
+	private @Nullable String mismatch;
+
 	/**
 	 * Creates a call.
 	 * @param skips whether a busy call returns instead of throwing an exception
@@ -104,6 +106,8 @@ final class IdempotentCall implements RowLock {
 		this.claim = this.calls.claim(this.id, this.method, transaction, scope(own),
 				new Wait(left, contended ? Duration.ZERO : MIN_WAIT));
 		if (this.claim.isSettled()) {
+			this.mismatch = (this.claim instanceof StoredResult known)
+					? this.calls.mismatch(known, this.request).orElse(null) : null;
 			return true;
 		}
 		// The rollback would detach entities, whose changes would then be lost.
@@ -117,6 +121,11 @@ final class IdempotentCall implements RowLock {
 	@Override
 	public boolean hasResult() {
 		return this.claim instanceof StoredResult;
+	}
+
+	@Override
+	public Optional<String> mismatch() {
+		return Optional.ofNullable(this.mismatch);
 	}
 
 	/** Marks the point at which a {@link Restart} is handled. */
@@ -167,7 +176,7 @@ final class IdempotentCall implements RowLock {
 
 	@Override
 	public @Nullable Object invoke(MethodInvocation call) throws Throwable {
-		return (this.claim instanceof StoredResult known) ? this.calls.repeat(known, this.request, this.method)
+		return (this.claim instanceof StoredResult known) ? this.calls.repeat(known, this.mismatch == null, this.method)
 				: this.calls.run(this.id, this.request, this.method, call);
 	}
 

@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.idempotency;
 
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -49,16 +50,20 @@ final class IdempotentCalls {
 
 	private final Databases databases;
 
+	private final StoredRequests requests;
+
 	private final ResultJson json;
 
 	private final Outcomes outcomes;
 
 	private final Set<Running> running = ConcurrentHashMap.newKeySet();
 
-	IdempotentCalls(ResultTable results, RowClaims claims, Databases databases, ResultJson json, Outcomes outcomes) {
+	IdempotentCalls(ResultTable results, RowClaims claims, Databases databases, StoredRequests requests,
+			ResultJson json, Outcomes outcomes) {
 		this.results = results;
 		this.claims = claims;
 		this.databases = databases;
+		this.requests = requests;
 		this.json = json;
 		this.outcomes = outcomes;
 	}
@@ -100,13 +105,7 @@ final class IdempotentCalls {
 			this.running.add(current);
 			Object result = call.proceed();
 			done = true;
-			String stored = this.json.write(method, result);
-			if (transaction.isNewTransaction()) {
-				this.results.complete(id, method, request, stored);
-			}
-			else {
-				StagedResults.store(this.results, id, method, request, stored);
-			}
+			store(id, this.requests.toStored(request), method, result, transaction);
 			this.outcomes.add(method.name(), "run", 1);
 			return result;
 		}
@@ -129,6 +128,17 @@ final class IdempotentCalls {
 		}
 	}
 
+	private void store(String id, String request, IdempotentMethod method, @Nullable Object result,
+			TransactionStatus transaction) {
+		String stored = this.json.write(method, result);
+		if (transaction.isNewTransaction()) {
+			this.results.complete(id, method, request, stored);
+		}
+		else {
+			StagedResults.store(this.results, id, method, request, stored);
+		}
+	}
+
 	private void abandon(String id, TransactionStatus transaction, Throwable failure) {
 		try {
 			this.results.abandon(id);
@@ -141,11 +151,16 @@ final class IdempotentCalls {
 		}
 	}
 
+	/** Returns how the request of a stored result differs, empty if it is the same. */
+	Optional<String> mismatch(StoredResult known, String request) {
+		return this.requests.difference(known.request(), request);
+	}
+
 	/** Returns the stored result to a call with the same request. */
-	@Nullable Object repeat(StoredResult known, String request, IdempotentMethod method) {
+	@Nullable Object repeat(StoredResult known, boolean sameRequest, IdempotentMethod method) {
 		String outcome = "rejected";
 		try {
-			if (!RequestDigests.isSame(known.request(), request)) {
+			if (!sameRequest) {
 				throw new IdempotencyMismatchException(method.name());
 			}
 			Object result = this.json.read(method, known.json());

@@ -17,10 +17,15 @@ package dev.distributedlock.idempotency;
 
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.idempotency.ObjectGraph.UnreadableException;
@@ -44,15 +49,21 @@ final class RequestDigests {
 	private static final boolean SECURITY = ClassUtils.isPresent(
 			"org.springframework.security.core.context.SecurityContextHolder", RequestDigests.class.getClassLoader());
 
-	private static final int DIGEST_LENGTH = 16;
+	static final int DIGEST_LENGTH = 16;
+
+	/** Empty, so that its line comes first. */
+	private static final String USER = "";
+
+	private static final String ORIGIN = "@origin";
+
+	private static final int MAX_REPORTED = 10;
 
 	private RequestDigests() {
 	}
 
 	/**
 	 * Returns the digests of a call.
-	 * @param key the key of the call, without which nobody can guess an argument from its
-	 * digest
+	 * @param key the key of the call, which is the salt of the digests
 	 * @throws IllegalStateException if an argument is not a value
 	 */
 	static String of(Method method, String key, @Nullable Object[] arguments) {
@@ -62,15 +73,16 @@ final class RequestDigests {
 				found.putAll(ObjectGraph.ofArgument(method.getParameters()[i].getName(),
 						ResolvableType.forMethodParameter(method, i), arguments[i]));
 			}
+			if (SECURITY) {
+				found.put(USER, user());
+				found.put(ORIGIN, origin());
+			}
 		}
 		catch (UnreadableException ex) {
 			throw new IllegalStateException("The arguments of " + DeclarationSite.location(method)
 					+ " cannot be compared with those of a repeated call, because " + ex.getMessage()
 					+ ": pass values, not requests, streams or services. If a field is not part of the request, make "
 					+ "it transient and remove its getter and setter", ex.getCause());
-		}
-		if (SECURITY) {
-			found.put("", user());
 		}
 		return found.entrySet()
 			.stream()
@@ -89,9 +101,44 @@ final class RequestDigests {
 	 * path that both have.
 	 */
 	static boolean isSame(String request, String other) {
-		// The line of the user comes first, and has an empty path.
 		return request.startsWith(" ") == other.startsWith(" ")
 				&& isExtended(request.lines().collect(Collectors.toSet()), other.lines().collect(Collectors.toSet()));
+	}
+
+	/** Names what differs between two requests, without any value. */
+	static String difference(String request, String other) {
+		Map<String, String> one = byPath(request);
+		Map<String, String> two = byPath(other);
+		if (!Objects.equals(one.get(USER), two.get(USER))) {
+			return "another user";
+		}
+		Set<String> paths = new TreeSet<>(one.keySet());
+		paths.removeIf((path) -> !two.containsKey(path) || Objects.equals(one.get(path), two.get(path)));
+		if (paths.contains(ORIGIN)) {
+			return "a user of another issuer or tenant";
+		}
+		if (!paths.isEmpty()) {
+			return "another value for " + summary(paths);
+		}
+		paths.addAll(one.keySet());
+		paths.removeAll(two.keySet());
+		return "other parameters or fields instead of " + summary(paths);
+	}
+
+	/** Returns the digests of a request by path, in the order of its lines. */
+	static Map<String, String> byPath(String request) {
+		Map<String, String> digests = new LinkedHashMap<>();
+		request.lines().forEach((line) -> {
+			int space = line.lastIndexOf(' ');
+			digests.put(line.substring(0, Math.max(space, 0)), line.substring(space + 1));
+		});
+		return digests;
+	}
+
+	private static String summary(Set<String> paths) {
+		return paths.stream()
+			.limit(MAX_REPORTED)
+			.collect(Collectors.joining("', '", "'", (paths.size() > MAX_REPORTED) ? "' and more" : "'"));
 	}
 
 	/**
@@ -99,7 +146,7 @@ final class RequestDigests {
 	 * adding something. If each side has something that the other lacks, it was renamed
 	 * or is different.
 	 */
-	static boolean isExtended(Set<String> one, Set<String> other) {
+	static <T> boolean isExtended(Set<T> one, Set<T> other) {
 		return one.containsAll(other) || other.containsAll(one);
 	}
 
@@ -117,6 +164,18 @@ final class RequestDigests {
 					+ "principal implement AuthenticatedPrincipal");
 		}
 		return name;
+	}
+
+	/** Names are unique only within an issuer or a tenant. */
+	private static String origin() {
+		Authentication user = SecurityContextHolder.getContext().getAuthentication();
+		Set<String> origins = new TreeSet<>();
+		if (user != null) {
+			Stream
+				.<Supplier<@Nullable Object>>of(() -> user, user::getPrincipal, user::getCredentials, user::getDetails)
+				.forEach((part) -> origins.addAll(Users.originOf(part)));
+		}
+		return origins.toString();
 	}
 
 }

@@ -99,6 +99,7 @@ class IdempotentTests {
 		this.runner.run((context) -> assertThat(stored(context, "id") + "\n" + stored(context, "request")).isEqualTo("""
 				tpOyGaD7lhimRcr_0MyQrTSmsc7Q5daotsvs6avLYn0
 				\040rsZts7t2UzOJa0A_
+				@origin cRXyXA87gdiVQKqZ
 				id Qb49trIU4qniEd1V
 				id.number XRH__PgYNooxm7_3
 				id.shop WsncmD63VoM5N6h4
@@ -108,6 +109,22 @@ class IdempotentTests {
 				payment.extras -uexQYOs7M9T9Ruz
 				payment.items CMOWTVeAgW0qoxzE
 				payment.voucher MZ9kbt8ZeAf6iAFG"""));
+	}
+
+	@Test
+	void storedFormatWithASecretDoesNotChange() {
+		assertThat(new StoredRequests("secret").toStored("id Qb49trIU4qniEd1V"))
+			.isEqualTo("id 1a-altRVvosoE4vC\n@secret YHohxgi9t0Vd6Niv");
+	}
+
+	@Test
+	void resultThatWasStoredWithoutTheOriginOfItsUserIsReplayed() {
+		this.runner.run((context) -> {
+			String earlier = stored(context, "request").replaceFirst("@origin .*\n", "");
+			new JdbcTemplate(context.getBean(DataSource.class)).update("update idempotent_answer set request = ?",
+					earlier);
+			assertThat(stored(context, "request")).isEqualTo(earlier).doesNotContain("@origin");
+		});
 	}
 
 	@ParameterizedTest

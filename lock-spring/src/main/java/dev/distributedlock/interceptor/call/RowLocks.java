@@ -90,6 +90,12 @@ public interface RowLocks {
 		 */
 		boolean hasResult();
 
+		/**
+		 * Returns why the result of the acquired row does not apply to this call.
+		 * @return what differed in the first call, without values; empty if nothing did
+		 */
+		Optional<String> mismatch();
+
 	}
 
 }

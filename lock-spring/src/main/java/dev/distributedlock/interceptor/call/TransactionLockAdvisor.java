@@ -229,6 +229,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 			this.reporter.running(row.request());
 			return row.invoke(invocation);
 		}
+		row.mismatch().ifPresent((difference) -> this.reporter.rejected(row.request(), difference));
 		Object result = row.invoke(invocation);
 		this.reporter.replayed(row.request());
 		return result;

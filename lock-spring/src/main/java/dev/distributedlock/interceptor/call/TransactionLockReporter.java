@@ -44,6 +44,8 @@ final class TransactionLockReporter {
 
 	private static final Marker REPEATED = MarkerFactory.getMarker("lock-idempotent-repeated");
 
+	private static final Marker REJECTED = MarkerFactory.getMarker("lock-idempotent-rejected");
+
 	private final Supplier<TransactionLockMeters> meters;
 
 	private final LockKeyDisplay keys;
@@ -79,6 +81,14 @@ final class TransactionLockReporter {
 		if (logger.isDebugEnabled()) {
 			logger.debug(REPEATED, "Replayed the stored result of the idempotent call {}", describe(List.of(row)));
 		}
+	}
+
+	/**
+	 * The exception does not say this, because it would help a client to guess values.
+	 */
+	void rejected(LockRequest row, String difference) {
+		logger.info(REJECTED, "Rejected the idempotent call {}, because the first call with that key had {}",
+				describe(List.of(row)), difference);
 	}
 
 	/** Counts names instead of keys, because it is not known which key was busy. */
