@@ -50,18 +50,21 @@ import org.springframework.transaction.annotation.Transactional;
  * Arguments are compared by their runtime classes and their fields, at any depth and
  * regardless of Jackson annotations and settings. Collections are compared by their
  * elements, sets and maps in any order. Static fields are not compared, nor are transient
- * fields without a getter and a setter. Lazy associations are not loaded. A parameter
- * that is not a value, such as a servlet request or a stream, fails at startup. Such an
- * object inside an argument causes an {@link IllegalStateException} before the method
- * runs.
+ * fields without a getter and a setter. Lazy associations are not loaded. A signed-in
+ * user is compared without the token and the session. A parameter that is not a value,
+ * such as a servlet request or a stream, fails at startup. Such an object inside an
+ * argument causes an {@link IllegalStateException} before the method runs.
  * <p>
- * The result is stored as JSON, including fields without a getter, and repeated calls get
- * a copy. If that copy has the same JSON but differs by the same comparison, a warning is
- * logged. If there is no such copy, the first call still commits and returns its result,
- * and repeated calls fail with a {@link ResultNotReplayableException}. Return types that
- * are known not to be restorable, such as entities, fail at startup. A
- * {@code ResponseEntity} is replayed with its status, its body and its headers, except
- * for cookies.
+ * Short arguments can be recovered from their stored digests unless
+ * {@code distributed-lock.logging.secret} is set.
+ * <p>
+ * The result is stored as unencrypted JSON, including fields without a getter, and
+ * repeated calls get a copy. If that copy has the same JSON but differs by the same
+ * comparison, a warning is logged. If there is no such copy, the first call still commits
+ * and returns its result, and repeated calls fail with a
+ * {@link ResultNotReplayableException}. Return types that are known not to be restorable,
+ * such as entities, fail at startup. A {@code ResponseEntity} is replayed with its
+ * status, its body and its headers, except for cookies.
  */
 @Target({ ElementType.METHOD, ElementType.ANNOTATION_TYPE })
 @Retention(RetentionPolicy.RUNTIME)

@@ -105,7 +105,11 @@ final class IdempotentCalls {
 			this.running.add(current);
 			Object result = call.proceed();
 			done = true;
-			store(id, this.requests.toStored(request), method, result, transaction);
+			// It would be discarded, and after an SQL error PostgreSQL accepts no
+			// statement.
+			if (!transaction.isRollbackOnly()) {
+				store(id, this.requests.toStored(request), method, result, transaction);
+			}
 			this.outcomes.add(method.name(), "run", 1);
 			return result;
 		}
@@ -130,7 +134,7 @@ final class IdempotentCalls {
 
 	private void store(String id, String request, IdempotentMethod method, @Nullable Object result,
 			TransactionStatus transaction) {
-		String stored = this.json.write(method, result);
+		String stored = this.json.write(method, result, transaction::flush);
 		if (transaction.isNewTransaction()) {
 			this.results.complete(id, method, request, stored);
 		}

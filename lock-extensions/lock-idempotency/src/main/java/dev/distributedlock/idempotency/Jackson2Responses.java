@@ -15,10 +15,20 @@
  */
 package dev.distributedlock.idempotency;
 
+import java.io.IOException;
+import java.io.Writer;
 import java.util.List;
+import java.util.function.Supplier;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
+import com.fasterxml.jackson.databind.ser.impl.FailingSerializer;
+import com.fasterxml.jackson.databind.ser.std.IterableSerializer;
 import dev.distributedlock.idempotency.ResultJson.ResponseWriter;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +36,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.env.PropertyResolver;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Writes responses as an application with Jackson 2 does. Jackson 3 ignores that
@@ -41,7 +52,8 @@ final class Jackson2Responses {
 	static List<ResponseWriter> find(BeanFactory beans, PropertyResolver properties) {
 		boolean preferred = isPresent("org.springframework.boot.autoconfigure.jackson.JacksonAutoConfiguration")
 				|| "jackson2".equalsIgnoreCase(properties.getProperty("spring.http.converters.preferred-json-mapper"));
-		return (preferred && isPresent("com.fasterxml.jackson.databind.ObjectMapper")) ? Writer.all(beans) : List.of();
+		return (preferred && isPresent("com.fasterxml.jackson.databind.ObjectMapper")) ? MapperWriter.all(beans)
+				: List.of();
 	}
 
 	private static boolean isPresent(String type) {
@@ -49,12 +61,22 @@ final class Jackson2Responses {
 	}
 
 	/** Loaded only if Jackson 2 is present. */
-	private static final class Writer implements ResponseWriter {
+	private static final class MapperWriter implements ResponseWriter {
 
-		private final ObjectMapper mapper;
+		private final Supplier<ObjectMapper> mapper;
 
-		Writer(ObjectMapper mapper) {
-			this.mapper = mapper;
+		/** The application may configure its mapper until it has started. */
+		MapperWriter(ObjectMapper application) {
+			this.mapper = SingletonSupplier.of(() -> adapt(application));
+		}
+
+		@SuppressWarnings("serial")
+		private static ObjectMapper adapt(ObjectMapper application) {
+			// copy() rejects a subclass that does not override it.
+			ObjectMapper copy = new ObjectMapper(application) {
+			};
+			return copy.disable(SerializationFeature.INDENT_OUTPUT, SerializationFeature.CLOSE_CLOSEABLE)
+				.registerModule(new SimpleModule("stored-results").setSerializerModifier(new NoOneShotValues()));
 		}
 
 		static List<ResponseWriter> all(BeanFactory beans) {
@@ -62,18 +84,31 @@ final class Jackson2Responses {
 			ObjectMapper primary = provider.getIfUnique();
 			// Without a primary bean, any of them may write the response.
 			List<ObjectMapper> found = (primary != null) ? List.of(primary) : provider.stream().toList();
-			return found.isEmpty() ? List.of(new Writer(new ObjectMapper().findAndRegisterModules()))
-					: found.stream().<ResponseWriter>map(Writer::new).toList();
+			return found.isEmpty() ? List.of(new MapperWriter(new ObjectMapper().findAndRegisterModules()))
+					: found.stream().<ResponseWriter>map(MapperWriter::new).toList();
 		}
 
 		@Override
-		public String write(@Nullable Object value, @Nullable Class<?> view) {
+		public void write(Writer target, @Nullable Object value, @Nullable Class<?> view) {
 			try {
-				return this.mapper.writerWithView(view).writeValueAsString(value);
+				this.mapper.get().writerWithView(view).writeValue(target, value);
 			}
-			catch (JsonProcessingException ex) {
+			catch (IOException ex) {
 				throw new IllegalArgumentException("Jackson 2 cannot write the result", ex);
 			}
+		}
+
+	}
+
+	private static final class NoOneShotValues extends BeanSerializerModifier {
+
+		private static final long serialVersionUID = 1L;
+
+		@Override
+		public JsonSerializer<?> modifySerializer(SerializationConfig config, BeanDescription bean,
+				JsonSerializer<?> serializer) {
+			boolean oneShot = serializer instanceof IterableSerializer || StorageMapper.isOneShot(bean.getBeanClass());
+			return oneShot ? new FailingSerializer("It can be read only once") : serializer;
 		}
 
 	}

@@ -15,14 +15,28 @@
  */
 package dev.distributedlock.idempotency;
 
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+
+import org.hibernate.Hibernate;
 import org.hibernate.Session;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
 /**
- * The entities that the current thread has loaded, for example with open session in view.
+ * The entities that the current thread has loaded, for example with open session in view,
+ * and those in a result.
  */
 final class LoadedEntities {
 
@@ -45,6 +59,63 @@ final class LoadedEntities {
 			.anyMatch((resource) -> resource instanceof EntityManagerHolder holder
 					&& !(HIBERNATE && holder.getEntityManager() instanceof Session session
 							&& session.getStatistics().getEntityCount() == 0));
+	}
+
+	/**
+	 * Returns whether a value contains an entity, or an association that is not loaded.
+	 * Visits each object once, and calls no getter.
+	 */
+	static boolean areIn(@Nullable Object value) {
+		Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+		List<@Nullable Object> pending = new ArrayList<>();
+		pending.add(value);
+		while (JPA && !pending.isEmpty()) {
+			Object next = pending.remove(pending.size() - 1);
+			if (next != null && visited.add(next)) {
+				try {
+					if (DataFields.of(next.getClass()).entity() || (HIBERNATE && !Hibernate.isInitialized(next))) {
+						return true;
+					}
+					addParts(next, pending);
+				}
+				catch (IllegalAccessException | RuntimeException | LinkageError ex) {
+					// The method has run, so a part that cannot be read must not fail the
+					// call.
+				}
+			}
+		}
+		return false;
+	}
+
+	private static void addParts(Object value, List<@Nullable Object> parts) throws IllegalAccessException {
+		DataFields data = DataFields.of(value.getClass());
+		if (data.hierarchy().stream().anyMatch(IncomparableTypes::contains)) {
+			return;
+		}
+		if (value instanceof Collection<?> elements) {
+			parts.addAll(elements);
+		}
+		else if (value instanceof Map<?, ?> map) {
+			parts.addAll(map.keySet());
+			parts.addAll(map.values());
+		}
+		else if (value instanceof Map.Entry<?, ?> entry) {
+			parts.add(entry.getKey());
+			parts.add(entry.getValue());
+		}
+		else if (value instanceof Object[] elements) {
+			Collections.addAll(parts, elements);
+		}
+		else if (value instanceof Optional<?> optional) {
+			optional.ifPresent(parts::add);
+		}
+		else if (value instanceof AtomicReference<?> reference) {
+			parts.add(reference.get());
+		}
+		for (Field field : data.fields()) {
+			field.setAccessible(true);
+			parts.add(field.get(value));
+		}
 	}
 
 	private static boolean isPresent(String type) {

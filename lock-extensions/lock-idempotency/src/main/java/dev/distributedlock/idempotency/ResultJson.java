@@ -15,8 +15,10 @@
  */
 package dev.distributedlock.idempotency;
 
+import java.io.Writer;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
+import dev.distributedlock.idempotency.BoundedWriter.TooLargeException;
 import dev.distributedlock.idempotency.ObjectGraph.UnreadableException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,6 +37,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
@@ -47,11 +51,19 @@ import org.springframework.util.ClassUtils;
  * The best copy has the same data (ObjectGraph). The next best gives a client the same
  * response, and may need the application's own mapping, as a bean in a field of type Object
  * does. If there is neither, the row only records that the call has succeeded.
+ *
+ * A result with entities is stored only as a client gets it. Any other form could load lazy
+ * associations that the response leaves out.
  */
 final class ResultJson {
 
 	/** In bytes. Fits the default packet limit of MariaDB even if it is escaped. */
 	static final int LARGEST = 4 * 1024 * 1024;
+
+	/**
+	 * In characters. JSON that is only compared may be escaped, or have more properties.
+	 */
+	private static final int LARGEST_COMPARED = 4 * LARGEST;
 
 	private static final Logger logger = LoggerFactory.getLogger(ResultJson.class);
 
@@ -85,7 +97,8 @@ final class ResultJson {
 	ResultJson(JsonMapper application, List<ResponseWriter> writers) {
 		this.mapper = StorageMapper.from(application);
 		this.responses = StorageMapper.asResponses(application);
-		this.writers = writers;
+		ResponseWriter own = (target, value, view) -> this.responses.writerWithView(view).writeValue(target, value);
+		this.writers = writers.isEmpty() ? List.of(own) : writers;
 	}
 
 	/** Rejects a return type, or a type of its elements, that Jackson cannot create. */
@@ -112,29 +125,45 @@ final class ResultJson {
 		}
 	}
 
-	/** Returns what is stored for a result, and warns if its copy would differ. */
-	String write(IdempotentMethod method, @Nullable Object result) {
+	/**
+	 * Returns what is stored for a result, and warns if its copy would differ.
+	 * @param flush sets the versions and timestamps of entities, as the commit would
+	 */
+	String write(IdempotentMethod method, @Nullable Object result, Runnable flush) {
 		Optional<ResponseHead> head = WEB ? ResponseHead.of(result, method.bodyType()) : Optional.empty();
-		if (head.isEmpty()) {
-			return write(method, method.bodyType(), result);
+		Type type = head.map((found) -> found.bodyType(method.bodyType())).orElseGet(method::bodyType);
+		Object body = head.isPresent() ? ResponseHead.bodyOf(result) : result;
+		boolean entities = LoadedEntities.areIn(body);
+		if (entities) {
+			flush.run();
+			loadAsResponse(method, body);
+			// Once it is loaded, a lazy collection of values is like any other.
+			entities = LoadedEntities.areIn(body);
 		}
-		return WITH_HEAD + head.get().toJson() + "\n"
-				+ write(method, head.get().bodyType(method.bodyType()), ResponseHead.bodyOf(result));
+		return head.map((found) -> WITH_HEAD + found.toJson() + "\n").orElse("") + write(method, type, body, entities);
 	}
 
-	private String write(IdempotentMethod method, Type type, @Nullable Object result) {
+	private void loadAsResponse(IdempotentMethod method, @Nullable Object result) {
+		try {
+			written(method, result, LARGEST);
+		}
+		catch (RuntimeException | StackOverflowError ex) {
+			// Reported when it happens again, as the result is stored.
+		}
+	}
+
+	private String write(IdempotentMethod method, Type type, @Nullable Object result, boolean entities) {
 		String problem = null;
-		for (Supplier<String> form : forms(method, type, result)) {
+		for (Supplier<String> form : forms(method, type, result, entities)) {
 			try {
 				byte[] json = form.get().getBytes(StandardCharsets.UTF_8);
 				if (json.length > LARGEST) {
-					problem = "it has " + json.length + " bytes as JSON, but at most " + LARGEST + " are stored";
-					continue;
+					throw new TooLargeException();
 				}
 				// As the database returns it: without unpaired surrogates.
 				String stored = new String(json, StandardCharsets.UTF_8);
 				Object copy = read(method, type, stored);
-				problem = difference(type, result, copy);
+				problem = entities ? "it contains an entity or a lazy association" : difference(type, result, copy);
 				if (problem == null) {
 					return stored;
 				}
@@ -146,6 +175,9 @@ final class ResultJson {
 			// Its message may contain the data.
 			catch (RuntimeException | StackOverflowError ex) {
 				logger.debug("The result of '{}' cannot be restored", method.name(), ex);
+				if (NestedExceptionUtils.getMostSpecificCause(ex) instanceof TooLargeException) {
+					problem = "it has more than " + LARGEST + " bytes as JSON";
+				}
 				problem = (problem != null) ? problem : "Jackson cannot write or read it (see the DEBUG log)";
 			}
 		}
@@ -157,10 +189,16 @@ final class ResultJson {
 	 * Returns the forms in which a result can be stored, with the most complete one
 	 * first.
 	 */
-	private List<Supplier<String>> forms(IdempotentMethod method, Type type, @Nullable Object result) {
-		Supplier<String> complete = () -> this.mapper.writerFor(type(type)).writeValueAsString(result);
-		Supplier<String> mapped = () -> AS_RESPONSE + this.responses.writerFor(type(type)).writeValueAsString(result);
-		return List.of(complete, mapped, () -> AS_RESPONSE + written(method, result).get(0));
+	private List<Supplier<String>> forms(IdempotentMethod method, Type type, @Nullable Object result,
+			boolean entities) {
+		Supplier<String> complete = () -> json(this.mapper, type, result, LARGEST);
+		Supplier<String> mapped = () -> AS_RESPONSE + json(this.responses, type, result, LARGEST);
+		Supplier<String> response = () -> AS_RESPONSE + written(method, result, LARGEST).get(0);
+		return entities ? List.of(response) : List.of(complete, mapped, response);
+	}
+
+	private String json(JsonMapper mapper, Type type, @Nullable Object value, int limit) {
+		return BoundedWriter.collect(limit, (target) -> mapper.writerFor(type(type)).writeValue(target, value));
 	}
 
 	/** A view or a redirect is not written as JSON. */
@@ -187,14 +225,13 @@ final class ResultJson {
 
 	/** A view hides properties of a bean, but not of the map that may be its copy. */
 	private List<JsonNode> responses(IdempotentMethod method, @Nullable Object result) {
-		return written(method, result).stream().map(this.responses::readTree).toList();
+		return written(method, result, LARGEST_COMPARED).stream().map(this.responses::readTree).toList();
 	}
 
-	private List<String> written(IdempotentMethod method, @Nullable Object result) {
-		// Unlike Jackson 2, this mapper rejects a stream instead of consuming it.
-		String own = this.responses.writerWithView(method.view()).writeValueAsString(result);
-		return this.writers.isEmpty() ? List.of(own)
-				: this.writers.stream().map((writer) -> writer.write(result, method.view())).toList();
+	private List<String> written(IdempotentMethod method, @Nullable Object result, int limit) {
+		return this.writers.stream()
+			.map((writer) -> BoundedWriter.collect(limit, (target) -> writer.write(target, result, method.view())))
+			.toList();
 	}
 
 	private void report(IdempotentMethod method, String effect, String problem) {
@@ -234,8 +271,9 @@ final class ResultJson {
 		String json = stored.startsWith(AS_RESPONSE) ? stored.substring(AS_RESPONSE.length()) : stored;
 		try {
 			Object result = mapper.readValue(json, type(type));
-			String again = mapper.writerFor(type(type)).writeValueAsString(result);
-			if (RequestDigests.isExtended(names(json), names(again))) {
+			String again = json(mapper, type, result, LARGEST_COMPARED);
+			Map<String, Integer> numbers = new HashMap<>();
+			if (RequestDigests.isExtended(paths(json, numbers), paths(again, numbers))) {
 				return result;
 			}
 		}
@@ -253,24 +291,31 @@ final class ResultJson {
 		return this.mapper.constructType(type);
 	}
 
-	private Set<String> names(String json) {
-		Set<String> names = new HashSet<>();
-		addNames("", this.mapper.readTree(json), names);
-		return names;
+	/**
+	 * Returns the paths of all properties. They are numbered, because a client may choose
+	 * a long name, which the path of each property below it would repeat.
+	 */
+	private Set<Integer> paths(String json, Map<String, Integer> numbers) {
+		Set<Integer> paths = new HashSet<>();
+		addPaths(-1, this.mapper.readTree(json), numbers, paths);
+		return paths;
 	}
 
-	private static void addNames(String path, JsonNode value, Set<String> names) {
-		names.add(path);
-		value.properties().forEach((part) -> addNames(path + "." + part.getKey(), part.getValue(), names));
+	private static void addPaths(int path, JsonNode value, Map<String, Integer> numbers, Set<Integer> paths) {
+		paths.add(path);
+		for (Map.Entry<String, JsonNode> part : value.properties()) {
+			addPaths(numbers.computeIfAbsent(path + "." + part.getKey(), (name) -> numbers.size()), part.getValue(),
+					numbers, paths);
+		}
 		if (value.isArray()) {
-			value.forEach((element) -> addNames(path, element, names));
+			value.forEach((element) -> addPaths(path, element, numbers, paths));
 		}
 	}
 
 	/** Writes the JSON that a client gets. */
 	interface ResponseWriter {
 
-		String write(@Nullable Object value, @Nullable Class<?> view);
+		void write(Writer target, @Nullable Object value, @Nullable Class<?> view);
 
 	}
 

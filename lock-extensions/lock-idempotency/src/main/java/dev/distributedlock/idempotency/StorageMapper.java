@@ -58,6 +58,7 @@ import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.PropertyName;
 import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.deser.std.FromStringDeserializer;
@@ -131,6 +132,9 @@ final class StorageMapper {
 		return application.rebuild()
 			.disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
 					DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+			// Indentation grows with the depth, and the first caller still needs the
+			// result.
+			.disable(SerializationFeature.INDENT_OUTPUT, SerializationFeature.CLOSE_CLOSEABLE)
 			.enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
 			.addModules(module, new BuiltTypesModule());
 	}
@@ -171,6 +175,12 @@ final class StorageMapper {
 	}
 
 	/** Writing such a value would consume it before the first caller gets it. */
+	static boolean isOneShot(Class<?> type) {
+		return Stream
+			.of(Iterator.class, Enumeration.class, BaseStream.class, InputStream.class, InputStreamSource.class)
+			.anyMatch((each) -> each.isAssignableFrom(type));
+	}
+
 	private static final class NoOneShotValues extends ValueSerializerModifier {
 
 		private static final long serialVersionUID = 1L;
@@ -178,9 +188,7 @@ final class StorageMapper {
 		@Override
 		public ValueSerializer<?> modifySerializer(SerializationConfig config, BeanDescription.Supplier bean,
 				ValueSerializer<?> serializer) {
-			boolean oneShot = serializer instanceof IterableSerializer || Stream
-				.of(Iterator.class, Enumeration.class, BaseStream.class, InputStream.class, InputStreamSource.class)
-				.anyMatch((type) -> type.isAssignableFrom(bean.getBeanClass()));
+			boolean oneShot = serializer instanceof IterableSerializer || isOneShot(bean.getBeanClass());
 			return oneShot ? new FailingSerializer("It can be read only once") : serializer;
 		}
 

@@ -30,6 +30,7 @@ import java.util.TreeSet;
 import javax.tools.ToolProvider;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -122,7 +123,7 @@ class GeneratedTypesTests {
 						type(type), new DefaultTransactionAttribute(), null);
 				Object first = create(type, new Choices(seed, -1, seed % 2 == 0));
 				int before = output.length();
-				String stored = json.write(method, first);
+				String stored = json.write(method, first, Assertions::fail);
 				String logged = output.toString().substring(before);
 				if (!logged.contains("repeated calls will")) {
 					return sameData(first, json.read(method, stored));

@@ -48,12 +48,14 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import org.assertj.core.api.Assertions;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.PropertyNamingStrategies;
@@ -62,6 +64,7 @@ import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.ParameterizedTypeReference;
@@ -69,6 +72,7 @@ import org.springframework.core.io.InputStreamResource;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
 import org.springframework.http.converter.json.ProblemDetailJacksonMixin;
+import org.springframework.mock.env.MockEnvironment;
 import org.springframework.transaction.interceptor.DefaultTransactionAttribute;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -80,7 +84,7 @@ class ResultJsonTests {
 	private static final Type UNTYPED = new ParameterizedTypeReference<Map<String, Object>>() {
 	}.getType();
 
-	private final ResultJson json = new ResultJson(JsonMapper.shared());
+	private ResultJson json = new ResultJson(JsonMapper.shared());
 
 	/** Otherwise, all properties of an older result would be missing. */
 	@Test
@@ -89,15 +93,15 @@ class ResultJsonTests {
 				JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE).build());
 		IdempotentMethod method = returning(Receipt.class);
 		Receipt receipt = new Receipt(42);
-		assertThat(later.read(method, this.json.write(method, receipt))).isEqualTo(receipt);
+		assertThat(later.read(method, write(method, receipt))).isEqualTo(receipt);
 	}
 
 	/** An older or newer version of the application has written the result. */
 	@Test
 	void resultIsReadEvenWhenPropertiesWereAddedOrRemoved() {
-		String old = this.json.write(returning(Receipt.class), new Receipt(42));
+		String old = write(returning(Receipt.class), new Receipt(42));
 		assertThat(this.json.read(returning(LaterReceipt.class), old)).isEqualTo(new LaterReceipt(42, 0));
-		String later = this.json.write(returning(LaterReceipt.class), new LaterReceipt(42, 7));
+		String later = write(returning(LaterReceipt.class), new LaterReceipt(42, 7));
 		assertThat(this.json.read(returning(Receipt.class), later)).isEqualTo(new Receipt(42));
 	}
 
@@ -106,7 +110,7 @@ class ResultJsonTests {
 		IdempotentMethod method = returning(new ParameterizedTypeReference<List<Shape>>() {
 		}.getType());
 		List<Shape> shapes = List.of(new Circle(3), new Square(4));
-		assertThat(this.json.read(method, this.json.write(method, shapes))).isEqualTo(shapes);
+		assertThat(this.json.read(method, write(method, shapes))).isEqualTo(shapes);
 	}
 
 	@Test
@@ -114,14 +118,14 @@ class ResultJsonTests {
 		IdempotentMethod plain = returning(Receipt.class);
 		IdempotentMethod entity = returning(new ParameterizedTypeReference<ResponseEntity<Receipt>>() {
 		}.getType());
-		assertNotReplayable(() -> this.json.read(entity, this.json.write(plain, new Receipt(42))));
-		assertNotReplayable(() -> this.json.read(plain, this.json.write(entity, ResponseEntity.ok(new Receipt(42)))));
+		assertNotReplayable(() -> this.json.read(entity, write(plain, new Receipt(42))));
+		assertNotReplayable(() -> this.json.read(plain, write(entity, ResponseEntity.ok(new Receipt(42)))));
 	}
 
 	/** A client would mistake the incomplete copy for the result. */
 	@Test
 	void resultWithOtherNamesIsRejected() {
-		String old = this.json.write(returning(Receipt.class), new Receipt(42));
+		String old = write(returning(Receipt.class), new Receipt(42));
 		assertNotReplayable(() -> this.json.read(returning(RenamedReceipt.class), old));
 	}
 
@@ -146,7 +150,7 @@ class ResultJsonTests {
 	/** A client would mistake the incomplete copy for the result. */
 	@Test
 	void resultWhoseCopyHasOtherJsonIsNotReplayed(CapturedOutput output) {
-		String stored = this.json.write(returning(Numbered.class), new Numbered(7L));
+		String stored = write(returning(Numbered.class), new Numbered(7L));
 		assertNotReplayable(() -> this.json.read(returning(Numbered.class), stored));
 		assertThat(output).containsOnlyOnce("repeated calls will fail").contains("'result.id'");
 	}
@@ -156,20 +160,23 @@ class ResultJsonTests {
 		List<Object> cycle = new ArrayList<>();
 		cycle.add(cycle);
 		for (Object result : List.of(cycle, new Broken(), "x".repeat(ResultJson.LARGEST))) {
-			String stored = this.json.write(returning(Object.class), result);
+			String stored = write(returning(Object.class), result);
 			assertNotReplayable(() -> this.json.read(returning(Object.class), stored));
 		}
 	}
 
-	@Test
-	void firstCallerGetsAResultThatIsNotConsumed() throws IOException {
+	@ParameterizedTest
+	@ValueSource(strings = { "jackson", "jackson2" })
+	void firstCallerGetsAResultThatIsNotConsumed(String mapper) throws IOException {
+		this.json = new ResultJson(JsonMapper.shared(), Jackson2Responses.find(new DefaultListableBeanFactory(),
+				new MockEnvironment().withProperty("spring.http.converters.preferred-json-mapper", mapper)));
 		Iterator<Integer> iterator = List.of(1).iterator();
 		Stream<Integer> stream = Stream.of(1);
 		InputStreamResource download = new InputStreamResource(new ByteArrayInputStream(new byte[1]));
 		Iterable<Integer> once = () -> iterator;
-		this.json.write(returning(Rows.class), new Rows(once));
+		write(returning(Rows.class), new Rows(once));
 		for (Object result : List.of(iterator, stream, download, once)) {
-			this.json.write(returning(UNTYPED), Map.of("content", result));
+			write(returning(UNTYPED), Map.of("content", result));
 		}
 		assertThat(replay(Rows.class, new Rows(List.of(1)))).isEqualTo(new Rows(List.of(1)));
 		assertThat(iterator).hasNext();
@@ -187,11 +194,11 @@ class ResultJsonTests {
 		IdempotentMethod set = returning(new ParameterizedTypeReference<Set<Integer>>() {
 		}.getType());
 		NavigableSet<Integer> seats = new TreeSet<>(List.of(3, 17, 64, 100));
-		assertThat(this.json.read(set, this.json.write(set, seats))).hasToString("[3, 17, 64, 100]");
+		assertThat(this.json.read(set, write(set, seats))).hasToString("[3, 17, 64, 100]");
 		IdempotentMethod sorted = returning(new ParameterizedTypeReference<SortedSet<Integer>>() {
 		}.getType());
-		assertThat(this.json.read(sorted, this.json.write(sorted, seats))).hasToString("[3, 17, 64, 100]");
-		assertNotReplayable(() -> this.json.read(sorted, this.json.write(sorted, seats.descendingSet())));
+		assertThat(this.json.read(sorted, write(sorted, seats))).hasToString("[3, 17, 64, 100]");
+		assertNotReplayable(() -> this.json.read(sorted, write(sorted, seats.descendingSet())));
 	}
 
 	@Test
@@ -240,7 +247,7 @@ class ResultJsonTests {
 		ProblemDetail problem = ProblemDetail.forStatus(402);
 		problem.setProperty("balance", 7L);
 		IdempotentMethod method = returning(ProblemDetail.class);
-		assertThat(boot.read(method, boot.write(method, problem))).isEqualTo(problem);
+		assertThat(boot.read(method, boot.write(method, problem, Assertions::fail))).isEqualTo(problem);
 	}
 
 	@Test
@@ -251,10 +258,14 @@ class ResultJsonTests {
 
 	@SuppressWarnings("unchecked")
 	private <T> T replay(Type type, T answer) {
-		return (T) this.json.read(returning(type), this.json.write(returning(type), answer));
+		return (T) this.json.read(returning(type), write(returning(type), answer));
 	}
 
-	private static IdempotentMethod returning(Type type) {
+	private String write(IdempotentMethod method, Object result) {
+		return this.json.write(method, result, Assertions::fail);
+	}
+
+	static IdempotentMethod returning(Type type) {
 		return new IdempotentMethod("payments", null, Duration.ofDays(1), type, new DefaultTransactionAttribute(),
 				null);
 	}

@@ -1,0 +1,174 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.idempotency;
+
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import com.sun.management.ThreadMXBean;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.util.ClassUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+/**
+ * Tests that comparing and copying cost time and memory in proportion to the size of a
+ * value. The system property {@code values.seed} selects other values.
+ */
+@Tag("merge")
+class LargeValuesTests {
+
+	private static final long SEED = Long.getLong("values.seed", 1);
+
+	private static final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+
+	private final ResultJson json = new ResultJson(
+			JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build());
+
+	private final IdempotentMethod method = ResultJsonTests.returning(Object.class);
+
+	/** A quadratic cost would grow by a factor of 64. */
+	@ParameterizedTest
+	@EnumSource
+	void costGrowsWithTheSize(Shape shape) {
+		call(shape.create(500, 0));
+		long[] small = cost(shape.create(1000, 0));
+		long[] large = cost(shape.create(8000, 0));
+		assertThat(large[0]).as("allocated bytes").isLessThan(16 * small[0]);
+		assertThat(Duration.ofNanos(large[1])).as("CPU time")
+			.isLessThan(Duration.ofNanos(16 * small[1]).plusSeconds(3));
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void valueIsComparedCompletelyAndFitsItsRow(Shape shape) {
+		String request = request(shape.create(8000, 0));
+		assertThat(request.length()).isLessThan(600_000);
+		assertThat(RequestDigests.isSame(request, request(shape.create(8000, 0)))).isTrue();
+		assertThat(RequestDigests.isSame(request, request(shape.create(8000, 1)))).isFalse();
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "WIDE", "DEEP", "LONG_NAMES", "SHARED" })
+	void resultIsReplayed(Shape shape) {
+		Object result = shape.create(8000, 0);
+		assertThat(result.equals(this.json.read(this.method, this.json.write(this.method, result, Assertions::fail))))
+			.isTrue();
+	}
+
+	/** Each would take gigabytes or hours if all its references were followed. */
+	static Stream<Named<Object>> explosiveValues() {
+		Random random = new Random(SEED);
+		List<List<Object>> layers = new ArrayList<>(List.of(List.of(), List.of(1)));
+		List<List<Object>> web = Stream.<List<Object>>generate(ArrayList::new).limit(100).toList();
+		for (List<Object> node : web) {
+			layers.add(0, List.of(layers.get(0), layers.get(random.nextInt(2))));
+			random.ints(5, 0, web.size()).forEach((other) -> node.add(web.get(other)));
+		}
+		return Stream.of(Named.of("layers", layers.get(0)), Named.of("cycles", web),
+				Named.of("string", Collections.nCopies(500_000, "x".repeat(100_000))),
+				Named.of("list", Collections.nCopies(500_000, random.ints(5000).boxed().toList())));
+	}
+
+	@ParameterizedTest
+	@MethodSource("explosiveValues")
+	void explosiveArgumentIsRejectedAndSuchAResultFailsNoCall(Object value) {
+		assertThatIllegalStateException().isThrownBy(() -> request(value)).withMessageContaining("too many references");
+		String stored = this.json.write(this.method, value, Assertions::fail);
+		assertThatExceptionOfType(ResultNotReplayableException.class)
+			.isThrownBy(() -> this.json.read(this.method, stored));
+	}
+
+	private long[] cost(Object value) {
+		long bytes = threads.getCurrentThreadAllocatedBytes();
+		long nanos = threads.getCurrentThreadCpuTime();
+		call(value);
+		return new long[] { threads.getCurrentThreadAllocatedBytes() - bytes,
+				threads.getCurrentThreadCpuTime() - nanos };
+	}
+
+	private void call(Object value) {
+		request(value);
+		this.json.write(this.method, value, Assertions::fail);
+	}
+
+	private static String request(Object argument) {
+		return RequestDigests.of(ClassUtils.getMethod(Choices.class, "describe", Object.class), "7",
+				new Object[] { argument });
+	}
+
+	enum Shape {
+
+		WIDE, DEEP, LONG_NAMES, SHARED, CYCLES, BRANCHES, SETS;
+
+		/** Returns a value with about that many parts, of which the last is the mark. */
+		Object create(int size, int mark) {
+			Random random = new Random(SEED);
+			Map<String, Object> wide = new LinkedHashMap<>();
+			random.ints(size).forEach((name) -> wide.put(Integer.toHexString(name), random.nextInt()));
+			wide.put("mark", mark);
+			Object shared = Map.of("currency", "EUR", "rates", random.ints(10).boxed().toList());
+			switch (this) {
+				case SHARED -> wide.replaceAll((name, value) -> List.of(shared, value));
+				case CYCLES -> wide.replaceAll((name, value) -> List.of(value, wide));
+				default -> {
+				}
+			}
+			return switch (this) {
+				case DEEP -> nest(wide, size / 40, (inner) -> Map.of("level".repeat(10), inner));
+				case SETS -> nest(wide, size / 40, Collections::singleton);
+				case LONG_NAMES -> Map.of("k".repeat(2 * size), wide);
+				case BRANCHES -> tree(random, size, mark);
+				default -> wide;
+			};
+		}
+
+		private static Object nest(Object value, int depth, UnaryOperator<Object> wrapper) {
+			return Stream.iterate(value, wrapper).skip(depth).findFirst().orElseThrow();
+		}
+
+		private static Tree tree(Random random, int size, int mark) {
+			if (size <= 1) {
+				return new Tree(null, null, mark);
+			}
+			int left = random.nextInt(1, size);
+			return new Tree(tree(random, left, 0), tree(random, size - left, mark), 0);
+		}
+
+	}
+
+	record Tree(Tree left, Tree right, int value) {
+	}
+
+}
