@@ -47,6 +47,7 @@
 				<module>listeners</module>
 				<module>migration</module>
 				<module>neighbors</module>
+				<module>payments</module>
 			</modules>
 		</profile>
 	</profiles>
