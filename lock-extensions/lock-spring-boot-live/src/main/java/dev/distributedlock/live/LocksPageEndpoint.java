@@ -19,11 +19,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import dev.distributedlock.internal.Sha256;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.core.io.ClassPathResource;
@@ -41,11 +45,16 @@ final class LocksPageEndpoint {
 
 	private final String page;
 
+	private final Function<SecurityContext, @Nullable String> revocationObstacle;
+
 	/**
 	 * Creates an endpoint.
 	 * @param properties the other instances that the page reads
+	 * @param revocationObstacle returns why a user cannot revoke locks, which the page
+	 * shows instead of its form; the text must be safe in an HTML attribute
 	 */
-	LocksPageEndpoint(LocksPageProperties properties) {
+	LocksPageEndpoint(LocksPageProperties properties, Function<SecurityContext, @Nullable String> revocationObstacle) {
+		this.revocationObstacle = revocationObstacle;
 		String origins = properties.instances()
 			.stream()
 			.map((instance) -> instance.getScheme() + "://" + instance.getAuthority())
@@ -56,11 +65,13 @@ final class LocksPageEndpoint {
 
 	/**
 	 * Returns the page.
+	 * @param securityContext the security context of the user
 	 * @return the page as HTML
 	 */
 	@ReadOperation(produces = "text/html;charset=UTF-8")
-	public String page() {
-		return this.page;
+	public String page(SecurityContext securityContext) {
+		return this.page.replace("{revocation-obstacle}",
+				Objects.requireNonNullElse(this.revocationObstacle.apply(securityContext), ""));
 	}
 
 	private static String read() {

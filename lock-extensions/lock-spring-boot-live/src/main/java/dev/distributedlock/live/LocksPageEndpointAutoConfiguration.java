@@ -16,12 +16,20 @@
 package dev.distributedlock.live;
 
 import dev.distributedlock.LockMonitor;
+import dev.distributedlock.actuate.endpoint.LocksEndpointWebExtension;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.StoreFeature;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
+import org.springframework.boot.actuate.endpoint.EndpointId;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -43,8 +51,26 @@ public final class LocksPageEndpointAutoConfiguration {
 
 	@Bean("dev.distributedlock.locksPageEndpoint")
 	@ConditionalOnMissingBean
-	LocksPageEndpoint distributedLocksPageEndpoint(LocksPageProperties properties) {
-		return new LocksPageEndpoint(properties);
+	LocksPageEndpoint distributedLocksPageEndpoint(LocksPageProperties properties, ObjectProvider<LockStore> store,
+			ObjectProvider<LocksEndpointWebExtension> locks, ObjectProvider<EndpointAccessResolver> access) {
+		return new LocksPageEndpoint(properties,
+				(user) -> revocationObstacle(user, store.getIfUnique(), locks.getIfUnique(), access.getIfUnique()));
+	}
+
+	private static @Nullable String revocationObstacle(SecurityContext user, @Nullable LockStore store,
+			@Nullable LocksEndpointWebExtension locks, @Nullable EndpointAccessResolver access) {
+		if (store != null && !store.traits().has(StoreFeature.ADMINISTRATION)) {
+			return "This store cannot revoke locks";
+		}
+		if (locks == null) {
+			return "Revoking a lock requires 'locks' in management.endpoints.web.exposure.include";
+		}
+		String obstacle = locks.revocationObstacle(user);
+		if (obstacle == null && access != null
+				&& access.accessFor(EndpointId.of("locks"), Access.READ_ONLY) != Access.UNRESTRICTED) {
+			return "Revoking a lock requires management.endpoint.locks.access=unrestricted";
+		}
+		return obstacle;
 	}
 
 	/** Includes the page in native images. */

@@ -57,6 +57,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -173,6 +175,19 @@ class LivePageIntegrationTests {
 	}
 
 	@Test
+	void rejectedSearchIsShownNeitherAsAnOutageNorAsAFreeLock() {
+		try (ConfigurableApplicationContext context = start()) {
+			browser.show(context);
+			browser.evaluate("{ const real = fetch; fetch = (path, options) => /cluster|orders/.test(path) "
+					+ "? Promise.resolve(new Response('', { status: 429 })) : real(path, options); }"
+					+ "byId('query').value = 'orders'; byId('search').requestSubmit()");
+			browser.await("document.body.innerText", "The search has not run");
+			browser.await("byId('notices').innerText", "Too many requests");
+			assertThat(browser.evaluate("byId('state').innerText")).contains("UP");
+		}
+	}
+
+	@Test
 	void callersWithPlacesOfTheirOwnInTheQueueAreCountedOnce() {
 		try (ConfigurableApplicationContext context = start()) {
 			browser.show(context);
@@ -184,9 +199,20 @@ class LivePageIntegrationTests {
 		}
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "distributed-lock.revocation.enabled, false", "management.endpoint.locks.access, read-only",
+			"management.endpoint.locks.roles, ''" })
+	void missingSettingIsShownInsteadOfTheRevocationForm(String property, String value) {
+		try (ConfigurableApplicationContext context = withRevocation().run("--" + property + "=" + value)) {
+			browser.show(context);
+			assertThat(browser.evaluate("revocation(laneOf('a', 'a:1')).outerHTML")).contains(property)
+				.doesNotContain("button");
+		}
+	}
+
 	@Test
 	void lockOfUnknownNameIsRevokedByItsFingerprint() {
-		try (ConfigurableApplicationContext context = start()) {
+		try (ConfigurableApplicationContext context = withRevocation().run()) {
 			browser.show(context);
 			String sent = browser.evaluate("{ const lane = laneOf(null, 'sha256/01234567'), real = fetch; let path; "
 					+ "lane.holders = [{ token: '7' }]; const form = revocation(lane).querySelector('form'); "
@@ -307,6 +333,11 @@ class LivePageIntegrationTests {
 
 	private static ConfigurableApplicationContext start() {
 		return application().run();
+	}
+
+	private static SpringApplicationBuilder withRevocation() {
+		return application().properties("distributed-lock.revocation.enabled=true",
+				"management.endpoint.locks.access=unrestricted", "management.endpoint.locks.roles=OPERATOR");
 	}
 
 	private static SpringApplicationBuilder application() {

@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -76,7 +77,7 @@ class LocksPageEndpointTests {
 		this.runner
 			.withPropertyValues("management.endpoints.web.exposure.include=lockspage",
 					"management.endpoint.lockspage.instances=https://shop-1/, http://10.0.0.2:8080")
-			.run((context) -> assertThat(context.getBean(LocksPageEndpoint.class).page())
+			.run((context) -> assertThat(context.getBean(LocksPageEndpoint.class).page(SecurityContext.NONE))
 				.contains("connect-src 'self' https://shop-1 http://10.0.0.2:8080;"));
 	}
 
@@ -131,7 +132,7 @@ class LocksPageEndpointTests {
 	}
 
 	private static String page() {
-		return new LocksPageEndpoint(new LocksPageProperties(List.of())).page();
+		return new LocksPageEndpoint(new LocksPageProperties(List.of()), (user) -> null).page(SecurityContext.NONE);
 	}
 
 	private static double contrast(String one, String other) {
@@ -163,7 +164,7 @@ class LocksPageEndpointTests {
 			assertThat(response.statusCode()).isEqualTo(200);
 			assertThat(response.headers().firstValue("Content-Type").orElseThrow()).startsWith("text/html")
 				.containsIgnoringCase("charset=utf-8");
-			assertThat(response.body()).isEqualTo(page());
+			assertThat(response.body()).isEqualTo(context.getBean(LocksPageEndpoint.class).page(SecurityContext.NONE));
 		}
 	}
 

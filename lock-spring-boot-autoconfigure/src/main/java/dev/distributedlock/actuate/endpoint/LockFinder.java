@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.actuate.endpoint;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -51,6 +52,14 @@ final class LockFinder {
 	private static final int REDUCED_SEARCH = 1000;
 
 	private static final int CLAIMS_PER_JOB = 60;
+
+	private final ListingQueue searches = new ListingQueue(Duration.ofSeconds(10));
+
+	/**
+	 * For short lists, which must not wait for a search: the live page polls one, and
+	 * gives up after five seconds.
+	 */
+	private final ListingQueue lists = new ListingQueue(Duration.ofSeconds(3));
 
 	private final LockMonitor monitor;
 
@@ -103,15 +112,20 @@ final class LockFinder {
 	 * @throws UnsupportedOperationException if the store cannot list its locks
 	 */
 	Listing list(@Nullable String name, int limit) {
+		boolean needsSearch = name != null && hasKeysWithoutName(name);
+		return (needsSearch ? this.searches : this.lists).run(() -> read(name, limit));
+	}
+
+	private Listing read(@Nullable String name, int limit) {
 		if (name == null) {
-			return list(null, (key) -> true, limit);
+			return read(null, (key) -> true, limit);
 		}
 		if (hasKeysWithoutName(name)) {
 			KnownNames names = names(null);
-			return list(null, (key) -> name.equals(Objects.requireNonNullElse(names.nameOf(key), name)), limit);
+			return read(null, (key) -> name.equals(Objects.requireNonNullElse(names.nameOf(key), name)), limit);
 		}
 		return prefixes(name).stream()
-			.map((prefix) -> list(prefix, (key) -> true, limit))
+			.map((prefix) -> read(prefix, (key) -> true, limit))
 			.reduce(Listing::and)
 			.orElseThrow();
 	}
@@ -122,7 +136,7 @@ final class LockFinder {
 	}
 
 	/** Locks that are left out must not use up the limit. */
-	private Listing list(@Nullable LockKey within, Predicate<LockKey> wanted, int limit) {
+	private Listing read(@Nullable LockKey within, Predicate<LockKey> wanted, int limit) {
 		for (int asked = limit + 1 + CLAIMS_PER_JOB * this.jobs.getAsInt();; asked = Math.min(4 * asked,
 				MAX_SEARCHED)) {
 			List<StoredLock> all = this.monitor.stored(within, asked);
@@ -137,12 +151,14 @@ final class LockFinder {
 
 	/** Lists as many locks as the store can deliver, up to {@value #MAX_SEARCHED}. */
 	Listing listAll(@Nullable String name) {
-		try {
-			return list(name, MAX_SEARCHED);
-		}
-		catch (LockStoreException ex) {
-			return list(name, REDUCED_SEARCH);
-		}
+		return this.searches.run(() -> {
+			try {
+				return read(name, MAX_SEARCHED);
+			}
+			catch (LockStoreException ex) {
+				return read(name, REDUCED_SEARCH);
+			}
+		});
 	}
 
 	/**
@@ -214,13 +230,13 @@ final class LockFinder {
 			.filter(matches)
 			.distinct()
 			.toList());
-		if (found.locks().stream().noneMatch(wanted)) {
-			found = search(name).filter(matches).and(found);
+		if (found.locks().stream().anyMatch(wanted)) {
+			return found.heldOldestFirst();
 		}
-		if (found.locks().isEmpty()) {
-			found = search(null).filter(matches);
-		}
-		return found.heldOldestFirst();
+		return this.searches.run(() -> {
+			Listing named = search(name).filter(matches).and(found);
+			return named.locks().isEmpty() ? search(null).filter(matches) : named;
+		}).heldOldestFirst();
 	}
 
 	/** Returns those of the locks that are held, each with one of its holders. */

@@ -336,7 +336,7 @@ class LocksEndpointTests {
 	void nothingIsRevokedWithoutAuthentication(Principal principal, int status) {
 		SecurityContext caller = caller(principal);
 		LockLease lease = this.there.acquire(ORDER);
-		LocksEndpointWebExtension extension = new LocksEndpointWebExtension(endpoint(), Show.NEVER, Set.of());
+		LocksEndpointWebExtension extension = new LocksEndpointWebExtension(endpoint(), Show.NEVER, Set.of("OPERATOR"));
 		assertThat(extension.revoke(caller, "orders", lease.token(), "alice", null).getStatus()).isEqualTo(status);
 		assertThat(catchThrowable(lease::close) != null).as("lost").isEqualTo(status == 200);
 	}
@@ -345,8 +345,20 @@ class LocksEndpointTests {
 	@MethodSource("callers")
 	void keysAreNotShownWithoutAuthentication(Principal principal, int status) {
 		var locks = new LocksEndpointWebExtension(endpoint(), Show.WHEN_AUTHORIZED, Set.of());
-		String asked = locks.holder(caller(principal), "orders", "alice", null).getBody().key();
+		String asked = locks.holder(caller(principal), "orders", "alice", null).getBody().toString();
 		assertThat(asked.contains("alice")).isEqualTo(status == 200);
+	}
+
+	@Test
+	void nothingIsRevokedWithoutAConfiguredRole() {
+		try (LockLease lease = this.there.acquire(ORDER)) {
+			for (Set<String> roles : List.of(Set.<String>of(), Set.of("", " "))) {
+				var response = new LocksEndpointWebExtension(endpoint(), Show.NEVER, roles).revoke(caller(() -> "bob"),
+						"orders", lease.token(), "alice", null);
+				assertThat(response.getStatus()).isEqualTo(403);
+				assertThat(response.getBody()).asString().contains("Set management.endpoint.locks.roles");
+			}
+		}
 	}
 
 	private static SecurityContext caller(Principal principal) {
@@ -359,7 +371,7 @@ class LocksEndpointTests {
 
 			@Override
 			public boolean isUserInRole(String asked) {
-				return false;
+				return true;
 			}
 
 		};

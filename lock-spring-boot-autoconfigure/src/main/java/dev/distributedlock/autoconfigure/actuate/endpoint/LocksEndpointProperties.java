@@ -25,8 +25,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Configuration properties for the locks endpoint.
  *
  * @param showValues When to show lock keys. Otherwise, a fingerprint is shown.
- * @param roles Roles used to determine whether a user is authorized to see lock keys.
- * When empty, all authenticated users are authorized.
+ * @param roles Roles used to determine whether a user is authorized to see lock keys and
+ * to revoke locks. When empty, all authenticated users are authorized to see keys, and
+ * nobody can revoke locks over HTTP.
  */
 @ConfigurationProperties("management.endpoint.locks")
 public record LocksEndpointProperties(@DefaultValue("never") Show showValues, @DefaultValue Set<String> roles) {
