@@ -26,6 +26,9 @@ import java.util.function.Supplier;
  */
 final class ListingQueue {
 
+	/** Each occupies a request thread, of which Tomcat has 200 by default. */
+	static final int MAX_WAITING = 50;
+
 	private final ReentrantLock turn = new ReentrantLock(/* fair= */ true);
 
 	private final Duration maxWait;
@@ -39,6 +42,11 @@ final class ListingQueue {
 	 * @throws BusyException if the listing has not run
 	 */
 	Listing run(Supplier<Listing> listing) {
+		if (!this.turn.isHeldByCurrentThread() && this.turn.getQueueLength() >= MAX_WAITING) {
+			throw new BusyException("The store was not searched, because " + MAX_WAITING
+					+ " other requests to this instance "
+					+ "are waiting to list its locks. Try again, ask another instance, or specify the value of the key");
+		}
 		try {
 			if (!this.turn.tryLock(this.maxWait.toNanos(), TimeUnit.NANOSECONDS)) {
 				throw new BusyException(

@@ -28,6 +28,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockKeyDisplay;
@@ -116,6 +117,18 @@ class ConcurrentSearchesTests {
 		assertThat(this.listings).hasValue(1);
 		this.firstListing.complete(null);
 		assertThat(second.get().getStatus()).isEqualTo(200);
+	}
+
+	@Test
+	void waitingSearchesCannotOccupyAllRequestThreads() {
+		startSlowly(this::search);
+		List<Thread> waiting = Stream.generate(() -> new Thread(this::search)).limit(ListingQueue.MAX_WAITING).toList();
+		waiting.forEach(Thread::start);
+		Awaitility.await()
+			.until(() -> waiting.stream().allMatch((reader) -> reader.getState() == Thread.State.TIMED_WAITING));
+		assertThat(search().getBody()).asString().contains("are waiting", "Try again");
+		this.firstListing.complete(null);
+		Awaitility.await().until(() -> waiting.stream().noneMatch(Thread::isAlive));
 	}
 
 	@Test
