@@ -16,6 +16,7 @@
 package dev.distributedlock.idempotency;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -25,16 +26,20 @@ import java.util.concurrent.TimeUnit;
 
 import javax.sql.DataSource;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.idempotency.IdempotencyIntegrationTests.Database;
 import dev.distributedlock.idempotency.Instance.Charges;
+import dev.distributedlock.interceptor.call.TransactionLockMeters;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
 import org.awaitility.Awaitility;
+import org.hibernate.JDBCException;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -50,6 +55,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.function.ThrowingBiFunction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for calls whose request has loaded entities, which a rollback would detach.
@@ -126,6 +132,17 @@ class OpenSessionIntegrationTests {
 		assertThat(requests).allSatisfy((request) -> assertThat(request).succeedsWithin(Duration.ofMinutes(1)));
 	}
 
+	@Test
+	void failureOfAConnectionThatIsObtainedLateIsReported() {
+		try (Instance instance = new Instance(Database.H2, "spring.main.sources=" + LateJpa.class.getName(),
+				"spring.datasource.hikari.auto-commit=false")) {
+			instance.bean(HikariDataSource.class).close();
+			assertThatExceptionOfType(JDBCException.class)
+				.isThrownBy(() -> instance.call(Charges::patient, "key", () -> null));
+			assertThat(instance.bean(LateJpa.class).failures).singleElement().isInstanceOf(JDBCException.class);
+		}
+	}
+
 	private static boolean request(Instance instance, String key, Callable<?> work) throws Exception {
 		EntityManagerFactory factory = instance.bean(EntityManagerFactory.class);
 		try (EntityManager session = factory.createEntityManager()) {
@@ -168,6 +185,25 @@ class OpenSessionIntegrationTests {
 		@Bean
 		JpaTransactionManager transactionManager(EntityManagerFactory factory) {
 			return new JpaTransactionManager(factory);
+		}
+
+	}
+
+	static class LateJpa extends Jpa implements TransactionLockMeters {
+
+		final List<Throwable> failures = new ArrayList<>();
+
+		@Bean
+		@Override
+		LocalContainerEntityManagerFactoryBean entityManagerFactory(DataSource source) {
+			LocalContainerEntityManagerFactoryBean factory = super.entityManagerFactory(source);
+			factory.getJpaPropertyMap().put("hibernate.connection.provider_disables_autocommit", true);
+			return factory;
+		}
+
+		@Override
+		public void attemptedInTransaction(String name, Duration waited, Throwable failure) {
+			this.failures.add(failure);
 		}
 
 	}

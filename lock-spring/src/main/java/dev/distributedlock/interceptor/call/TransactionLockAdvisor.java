@@ -16,6 +16,7 @@
 package dev.distributedlock.interceptor.call;
 
 import java.lang.reflect.Method;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -203,8 +204,10 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 		catch (LockBusyException ex) {
 			return operation.whenBusy().respond(wait.failed(notAcquired(wait, ex)));
 		}
-		catch (DistributedLockException ex) {
-			throw notAcquired(wait, ex);
+		catch (RuntimeException ex) {
+			// JPA may get its connection only now, and throws its own exception.
+			boolean ofAttempt = ex instanceof DistributedLockException || ex.getCause() instanceof SQLException;
+			throw ofAttempt ? notAcquired(wait, ex) : ex;
 		}
 		this.reporter.acquired(wait.call.requests(), wait.endAttempt());
 		wait.end(null);
@@ -235,7 +238,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 		return result;
 	}
 
-	private <X extends DistributedLockException> X notAcquired(Wait wait, X failure) {
+	private <X extends RuntimeException> X notAcquired(Wait wait, X failure) {
 		this.reporter.notAcquired(wait.pending, wait.endAttempt(), failure);
 		return failure;
 	}
