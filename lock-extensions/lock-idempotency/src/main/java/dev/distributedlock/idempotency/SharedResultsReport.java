@@ -15,7 +15,9 @@
  */
 package dev.distributedlock.idempotency;
 
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.BeansException;
@@ -75,7 +78,7 @@ final class SharedResultsReport {
 			}
 		}
 		sharing.forEach((results, names) -> {
-			if (names.size() > 1) {
+			if (countObjects(names) > 1) {
 				logger
 					.warn("The beans {} share the results of the @Idempotent method {} (name '{}'): after one of them has "
 							+ "handled a key, the others return its result without running. If each must run, add a constant "
@@ -85,6 +88,20 @@ final class SharedResultsReport {
 							logger.getName());
 			}
 		});
+	}
+
+	/** A {@code @Bean} method may return another bean. */
+	private int countObjects(Set<String> names) {
+		Set<Object> objects = Collections.newSetFromMap(new IdentityHashMap<>());
+		for (String name : names) {
+			Object target = name;
+			for (Object next = this.beans.getSingleton(name); next != null; next = AopProxyUtils
+				.getSingletonTarget(next)) {
+				target = next;
+			}
+			objects.add(target);
+		}
+		return objects.size();
 	}
 
 	/** A lookup by class would miss a bean behind an interface proxy. */

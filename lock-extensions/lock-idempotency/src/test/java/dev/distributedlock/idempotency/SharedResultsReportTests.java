@@ -28,6 +28,7 @@ import org.springframework.beans.factory.BeanNameAware;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.annotation.ScopedProxyMode;
@@ -90,6 +91,12 @@ class SharedResultsReportTests {
 	@Test
 	void scopedProxyAndItsTargetAreOneBean() {
 		assertSeparate(Scoped.class, Renamed.class);
+	}
+
+	@Test
+	void oneObjectWithTwoNamesIsOneBean() {
+		with(Ledger.class, SecondName.class).run((context) -> assertThat(context).hasBean("port"));
+		assertThat(this.output).doesNotContain("share the results");
 	}
 
 	@Test
@@ -259,6 +266,15 @@ class SharedResultsReportTests {
 		@Idempotent(name = "events", key = ADVICE)
 		public String consume(String id) {
 			return UUID.randomUUID().toString();
+		}
+
+	}
+
+	static class SecondName {
+
+		@Bean
+		Listener port(Ledger ledger) {
+			return ledger;
 		}
 
 	}
