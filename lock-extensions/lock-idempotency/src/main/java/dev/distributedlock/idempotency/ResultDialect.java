@@ -103,7 +103,8 @@ enum ResultDialect {
 	/** Lock timeouts and canceled statements. */
 	private static final Set<String> TIMEOUT_STATES = Set.of("55P03", "57014", "70100", "HYT00");
 
-	private static final int MYSQL_LOCK_TIMEOUT = 1205;
+	/** A lock timeout and a failed {@code nowait}. */
+	private static final Set<Integer> MYSQL_TIMEOUTS = Set.of(1205, 3572);
 
 	/** Too many connections, in total or of one user, and a rejected password. */
 	private static final Set<Integer> MYSQL_LOGIN_FAILURES = Set.of(1040, 1203, 1045);
@@ -199,7 +200,7 @@ enum ResultDialect {
 		String state = String.valueOf(failure.getSQLState());
 		// First, because Connector/J gives a lock timeout the state of a deadlock.
 		if (failure instanceof SQLTimeoutException || TIMEOUT_STATES.contains(state)
-				|| (isMySql() && (failure.getErrorCode() == MYSQL_LOCK_TIMEOUT || isFailedCancellation(failure)))) {
+				|| (isMySql() && (MYSQL_TIMEOUTS.contains(failure.getErrorCode()) || isFailedCancellation(failure)))) {
 			return Optional.of(Claim.Outcome.BUSY);
 		}
 		return (state.startsWith("40") || CONFLICTS.contains(failure.getErrorCode()))

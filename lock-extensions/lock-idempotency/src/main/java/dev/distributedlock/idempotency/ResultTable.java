@@ -19,6 +19,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -127,6 +128,32 @@ final class ResultTable {
 		}
 		catch (SQLException ex) {
 			return dialect.outcomeOf(ex).orElseThrow(() -> ex);
+		}
+	}
+
+	/**
+	 * Returns whether another transaction has the row on MySQL or MariaDB, where an
+	 * insert needs a second to find that out.
+	 * @param start the savepoint to return to if the row is not locked
+	 */
+	boolean isKnownToBeLocked(Connection connection, String id, Savepoint start) throws SQLException {
+		ResultDialect dialect = ResultDialect.of(connection);
+		if (!dialect.isMySql()) {
+			return false;
+		}
+		try {
+			boolean mariaDb = ServerChecks.supportedDialect(connection).equals("mariadb");
+			find(connection, mariaDb ? " lock in share mode nowait" : " for share nowait", id, this.clock.millis());
+			// Releases the lock on the gap of a missing row, unless a statement preceded
+			// it.
+			connection.rollback(start);
+			return false;
+		}
+		catch (SQLException ex) {
+			if (dialect.outcomeOf(ex).isEmpty()) {
+				throw ex;
+			}
+			return true;
 		}
 	}
 

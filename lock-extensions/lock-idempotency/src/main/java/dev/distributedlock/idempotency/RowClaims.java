@@ -100,7 +100,11 @@ final class RowClaims {
 			throws SQLException, InterruptedException {
 		Savepoint start = connection.setSavepoint();
 		for (long retries = 0;; retries++) {
-			Claim claim = this.results.claim(connection, id, method, Collections.min(List.of(wait.next(), SLICE)));
+			Duration slice = Collections.min(List.of(wait.next(), SLICE));
+			// Zero only after a timeout behind another call of this instance. Such
+			// duplicates are not limited in number, and must not fill the pool.
+			Claim claim = (slice.isZero() && this.results.isKnownToBeLocked(connection, id, start)) ? Claim.Outcome.BUSY
+					: this.results.claim(connection, id, method, slice);
 			if (claim == Claim.Outcome.CONFLICT || (claim == Claim.Outcome.BUSY && !rollBack(connection, start))) {
 				return Claim.Outcome.CONFLICT;
 			}
