@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.dao.DataAccessException;
 import org.springframework.dao.PessimisticLockingFailureException;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
@@ -105,10 +106,11 @@ final class IdempotentCalls {
 			this.running.add(current);
 			Object result = call.proceed();
 			done = true;
-			// It would be discarded, and after an SQL error PostgreSQL accepts no
-			// statement.
 			if (!transaction.isRollbackOnly()) {
-				store(id, this.requests.toStored(request), method, result, transaction);
+				store(id, request, method, this.json.write(method, result, transaction::flush), transaction);
+			}
+			else if (!transaction.isNewTransaction()) {
+				storeIfPossible(id, request, method, result, transaction);
 			}
 			this.outcomes.add(method.name(), "run", 1);
 			return result;
@@ -132,14 +134,31 @@ final class IdempotentCalls {
 		}
 	}
 
-	private void store(String id, String request, IdempotentMethod method, @Nullable Object result,
+	private void store(String id, String request, IdempotentMethod method, String result,
 			TransactionStatus transaction) {
-		String stored = this.json.write(method, result, transaction::flush);
+		String digests = this.requests.toStored(request);
 		if (transaction.isNewTransaction()) {
-			this.results.complete(id, method, request, stored);
+			this.results.complete(id, method, digests, result);
 		}
 		else {
-			StagedResults.store(this.results, id, method, request, stored);
+			StagedResults.store(this.results, id, method, digests, result);
+		}
+	}
+
+	/**
+	 * A transaction that is joined after its commit keeps its writes even if it is marked
+	 * for rollback.
+	 */
+	private void storeIfPossible(String id, String request, IdempotentMethod method, @Nullable Object result,
+			TransactionStatus transaction) {
+		try {
+			store(id, request, method, this.json.write(method, result, () -> {
+			}), transaction);
+		}
+		// After an SQL error, PostgreSQL accepts no statement, and keeps no write.
+		catch (DataAccessException ex) {
+			logger.debug("The result of '{}' was not stored in a transaction that is marked for rollback",
+					method.name(), ex);
 		}
 	}
 

@@ -60,6 +60,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.Ordered;
 import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.function.ThrowingFunction;
@@ -361,6 +362,18 @@ class DuplicateCallsIntegrationTests {
 		first.commit();
 	}
 
+	/** With a second for each, they would fill the connection pool. */
+	@Test
+	void duplicatesThatTimeOutInTheInstanceDoNotWaitInTheDatabase() throws Exception {
+		Running first = running(Charges::impatient, this.key);
+		long start = System.nanoTime();
+		for (int i = 0; i < 15; i++) {
+			assertBusy(() -> charge(this.a, Charges::impatient, this.key));
+		}
+		assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(10));
+		first.commit();
+	}
+
 	/** A locking read before the insert would make them exclude each other. */
 	@Test
 	void replaysWithoutAWaitTimeDoNotBlockEachOther() throws Exception {
@@ -457,6 +470,16 @@ class DuplicateCallsIntegrationTests {
 			assertThat(this.runs).hasValue(round);
 			expireAll();
 		}
+	}
+
+	@Test
+	void callAfterTheCommitIsReplayedAlthoughItWasMarkedForRollback() throws Exception {
+		List<String> results = new ArrayList<>();
+		afterACommit(() -> results.add(this.a.call(Charges::patient, this.key, () -> {
+			TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
+			return null;
+		})));
+		assertThat(results).containsExactly(charge(this.b, Charges::patient, this.key));
 	}
 
 	@Test
