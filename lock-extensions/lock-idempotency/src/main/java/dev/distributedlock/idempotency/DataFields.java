@@ -35,7 +35,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.distributedlock.interceptor.TypeHierarchy;
 
 import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
@@ -48,7 +47,7 @@ import org.springframework.util.StringUtils;
  * @param fields the fields, including inherited ones, in the same order in every JVM
  * @param getters the getters of those fields that have one, with their fields
  * @param hierarchy the class and all its supertypes
- * @param entity whether it is a JPA entity, or a proxy of one
+ * @param entity whether it is a JPA entity, a proxy of one, or a Spring Data projection
  */
 record DataFields(List<Field> fields, Map<Method, Field> getters, Set<Class<?>> hierarchy, boolean entity) {
 
@@ -77,8 +76,13 @@ record DataFields(List<Field> fields, Map<Method, Field> getters, Set<Class<?>> 
 		}
 		Map<Method, Field> getters = new LinkedHashMap<>();
 		fields.forEach((field) -> getter(field, type).ifPresent((getter) -> getters.putIfAbsent(getter, field)));
-		return new DataFields(fields, getters, TypeHierarchy.of(type),
-				MergedAnnotations.from(type, SearchStrategy.SUPERCLASS).isPresent("jakarta.persistence.Entity"));
+		Set<Class<?>> hierarchy = TypeHierarchy.of(type);
+		return new DataFields(fields, getters, hierarchy, hierarchy.stream().anyMatch(DataFields::isEntity));
+	}
+
+	private static boolean isEntity(Class<?> type) {
+		return MergedAnnotations.from(type).isPresent("jakarta.persistence.Entity")
+				|| type.getName().equals("org.springframework.data.projection.TargetAware");
 	}
 
 	/**

@@ -52,7 +52,7 @@ import org.springframework.util.ClassUtils;
  * response, and may need the application's own mapping, as a bean in a field of type Object
  * does. If there is neither, the row only records that the call has succeeded.
  *
- * A result with entities is stored only as a client gets it. Any other form could load lazy
+ * A result with entities is stored as a client gets it, if possible. Any other form could load lazy
  * associations that the response leaves out.
  */
 final class ResultJson {
@@ -186,15 +186,14 @@ final class ResultJson {
 	}
 
 	/**
-	 * Returns the forms in which a result can be stored, with the most complete one
-	 * first.
+	 * Returns the forms in which a result can be stored, with the preferred one first.
 	 */
 	private List<Supplier<String>> forms(IdempotentMethod method, Type type, @Nullable Object result,
 			boolean entities) {
 		Supplier<String> complete = () -> json(this.mapper, type, result, LARGEST);
 		Supplier<String> mapped = () -> AS_RESPONSE + json(this.responses, type, result, LARGEST);
 		Supplier<String> response = () -> AS_RESPONSE + written(method, result, LARGEST).get(0);
-		return entities ? List.of(response) : List.of(complete, mapped, response);
+		return entities ? List.of(response, complete) : List.of(complete, mapped, response);
 	}
 
 	private String json(JsonMapper mapper, Type type, @Nullable Object value, int limit) {

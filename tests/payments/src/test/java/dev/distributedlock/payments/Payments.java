@@ -19,6 +19,7 @@ import java.security.Principal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -31,6 +32,7 @@ import dev.distributedlock.payments.Bank.Booking;
 import jakarta.persistence.EntityManager;
 
 import org.springframework.dao.DuplicateKeyException;
+import org.springframework.data.projection.SpelAwareProxyProjectionFactory;
 import org.springframework.http.ResponseEntity;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.security.core.Authentication;
@@ -142,6 +144,20 @@ class Payments {
 		return ResponseEntity.ok(Map.of("account", this.entities.find(Account.class, 1L)));
 	}
 
+	@PostMapping("/projection")
+	@Idempotent(name = "projection", key = "#key")
+	ResponseEntity<?> projection(String key) {
+		return ResponseEntity
+			.ok(new SpelAwareProxyProjectionFactory().createProjection(Versioned.class, book().account));
+	}
+
+	@PostMapping("/hidden")
+	@JsonView(Bank.class)
+	@Idempotent(name = "hidden", key = "#key")
+	Hidden hidden(String key) {
+		return new Hidden(pay(key), book().account.labels);
+	}
+
 	@PostMapping("/labels")
 	@Idempotent(name = "labels", key = "#key")
 	Labels labels(String key) {
@@ -203,6 +219,20 @@ class Payments {
 	}
 
 	record Labels(List<String> labels, @JsonFormat(pattern = "yyyy", timezone = "UTC") Instant time) {
+	}
+
+	record Hidden(@JsonView(Bank.class) String id, @JsonView(Account.class) List<String> labels) {
+
+		Hidden {
+			Objects.requireNonNull(labels);
+		}
+
+	}
+
+	public interface Versioned {
+
+		long getVersion();
+
 	}
 
 }

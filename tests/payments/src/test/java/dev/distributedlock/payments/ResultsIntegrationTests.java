@@ -67,7 +67,8 @@ class ResultsIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "booking-by-hand,created", "booking,created", "account-by-hand,version", "account,version" })
+	@CsvSource({ "booking-by-hand,created", "booking,created", "account-by-hand,version", "account,version",
+			"projection,version" })
 	void entityLoadsNothingAndIsReplayedAsItWasCommitted(String path, String generated) {
 		Statistics statistics = bank.bean(EntityManagerFactory.class).unwrap(SessionFactory.class).getStatistics();
 		statistics.clear();
@@ -96,6 +97,12 @@ class ResultsIntegrationTests {
 			bank.bean(Payments.class).caller(this.key);
 			assertThat(account.version).isEqualTo(version);
 		});
+	}
+
+	@Test
+	void resultThatCannotBeRestoredFromItsResponseIsStillReplayed() {
+		Response first = bank.post("hidden", this.key, Instance.token()).expect(200);
+		assertThat(bank.post("hidden", this.key, Instance.token())).isEqualTo(first);
 	}
 
 	@Test
