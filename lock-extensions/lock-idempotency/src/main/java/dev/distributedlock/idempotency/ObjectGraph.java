@@ -71,7 +71,16 @@ final class ObjectGraph {
 	/** The further such steps that each step on new data permits. */
 	private static final int STEPS_PER_NEW_STEP = 100;
 
-	private static final int CHARS_PER_STEP = 32;
+	private static final int CHARS_PER_STEP = 128;
+
+	/** In characters. A longer value is hashed once, however often it is referenced. */
+	private static final int LONG_VALUE = 16_384;
+
+	/**
+	 * To sort a larger set, one digest is kept for each element, instead of one for each
+	 * of its paths.
+	 */
+	private static final int LARGE_SET = 1000;
 
 	/** Types whose fields change with use, and the methods that return their data. */
 	private static final Map<String, String> ACCESSORS = Map.of("com.google.protobuf.MessageLite", "toByteArray",
@@ -89,6 +98,8 @@ final class ObjectGraph {
 	private final IdentityHashMap<Object, Integer> ancestors = new IdentityHashMap<>();
 
 	private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+
+	private final IdentityHashMap<Object, String> longValues = new IdentityHashMap<>();
 
 	private long budget = FREE_STEPS;
 
@@ -151,11 +162,7 @@ final class ObjectGraph {
 				write(path, constant.name());
 			}
 			else if (DataFields.isJdk(value.getClass()) && !isContainer(value)) {
-				writeClass(path, declared, value.getClass());
-				String text = JdkValues.text((value instanceof BigDecimal number && !this.result)
-						? JdkValues.withoutTrailingZeros(number) : value);
-				this.revisiting |= text.length() > CHARS_PER_STEP && !this.visited.add(value);
-				write(path, text);
+				addJdkValue(path, declared, value);
 			}
 			else if (this.ancestors.containsKey(value)) {
 				write(path, "cycle " + (this.ancestors.size() - this.ancestors.get(value)));
@@ -176,6 +183,21 @@ final class ObjectGraph {
 			this.revisiting = wasRevisiting;
 			this.inUser = wasInUser;
 		}
+	}
+
+	private void addJdkValue(String path, ResolvableType declared, Object value) {
+		if (!this.longValues.containsKey(value)) {
+			String text = JdkValues.text((value instanceof BigDecimal number && !this.result)
+					? JdkValues.withoutTrailingZeros(number) : value);
+			if (text.length() <= LONG_VALUE) {
+				writeClass(path, declared, value.getClass());
+				write(path, text);
+				return;
+			}
+			this.longValues.put(value, PathDigests.of(text));
+		}
+		write(path, "digest " + this.longValues.get(value));
+		writeClass(path, declared, value.getClass());
 	}
 
 	private static boolean isContainer(Object value) {
@@ -242,7 +264,8 @@ final class ObjectGraph {
 		if (value instanceof Set || this.inUser) {
 			List<String> sorted = new ArrayList<>();
 			for (Object each : elements) {
-				sorted.add(digests(path, element, each).toString());
+				String paths = digests(path, element, each).toString();
+				sorted.add((elements.size() > LARGE_SET) ? PathDigests.of(paths) : paths);
 			}
 			Collections.sort(sorted);
 			write(path, "set " + sorted);
@@ -275,8 +298,9 @@ final class ObjectGraph {
 	}
 
 	private void addObject(String path, ResolvableType declared, Object value) throws ReflectiveOperationException {
-		for (Class<?> type : DataFields.of(value.getClass()).hierarchy()) {
-			this.inUser |= !this.result && Users.describesUser(type);
+		Set<Class<?>> hierarchy = DataFields.of(value.getClass()).hierarchy();
+		this.inUser |= !this.result && Users.describesUser(hierarchy);
+		for (Class<?> type : hierarchy) {
 			String accessor = (value.getClass().isHidden() ? LAMBDAS : ACCESSORS).get(type.getName());
 			if (accessor != null) {
 				writeClass(path, declared, value.getClass().isHidden() ? type : value.getClass());

@@ -43,6 +43,13 @@ final class PathDigests {
 
 	private final Map<String, MessageDigest> digests = new HashMap<>();
 
+	/** Returns the digest of a single token. */
+	static String of(String token) {
+		PathDigests single = new PathDigests();
+		single.write("", token);
+		return single.finish().toString();
+	}
+
 	/** Returns the path for a field of the value at a path. */
 	String below(String path, String field) {
 		return (path.length() < MAX_LENGTH && this.digests.size() < MAX_PATHS) ? path + "." + field : path;

@@ -17,6 +17,7 @@ package dev.distributedlock.idempotency;
 
 import java.lang.reflect.Field;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,10 +61,10 @@ final class Users {
 			"exp", "iat", "nbf", "jti", "cnf", "expires_in", "auth_time", "acr", "amr", "nonce", "sid", "session_state",
 			"at_hash", "c_hash", "s_hash",
 			// Microsoft Entra ID and Amazon Cognito
-			"aio", "rh", "uti", "ipaddr", "xms_ftd", "event_id", "origin_jti");
+			"aio", "rh", "uti", "ipaddr", "xms_ftd", "origin_jti");
 
 	private static final Pattern CLAIMS_OF_ORIGIN = Pattern
-		.compile("(?i)iss|tid|(.*[/:._-])?(tenant|org|organization)([_-]?id)?");
+		.compile("iss|tid|(.*[/:._-]|.*(?=[A-Z]))?(?i)(tenant|org|organi[sz]ation)([_-]?id)?");
 
 	/** The methods that return claims, or the ID of an identity provider. */
 	private static final Map<String, String> ORIGINS = Map.of(CLAIMS, "getClaims", ATTRIBUTES, "getAttributes",
@@ -74,9 +75,14 @@ final class Users {
 	private Users() {
 	}
 
-	/** Returns whether exactly this class or interface describes a user. */
-	static boolean describesUser(Class<?> type) {
-		return TYPES.contains(type.getName());
+	/**
+	 * Returns whether a class with these supertypes describes a user who has signed in.
+	 */
+	static boolean describesUser(Set<Class<?>> hierarchy) {
+		List<String> names = hierarchy.stream().map(Class::getName).toList();
+		// Only the session tells one guest from another.
+		return !Collections.disjoint(TYPES, names)
+				&& !names.contains(SECURITY + "authentication.AnonymousAuthenticationToken");
 	}
 
 	/** Returns the value of a field within a user, without what a new token changes. */
@@ -93,6 +99,10 @@ final class Users {
 		}
 		Map<Object, @Nullable Object> claims = new HashMap<>(map);
 		CLAIMS_OF_ONE_TOKEN.forEach(claims::remove);
+		// Except in a token of Cognito, it may well be the application's own claim.
+		if (claims.containsKey("token_use")) {
+			claims.remove("event_id");
+		}
 		for (String name : List.of("scope", "scp")) {
 			if (claims.get(name) instanceof String scopes) {
 				claims.put(name, List.of(scopes.split(" ")));

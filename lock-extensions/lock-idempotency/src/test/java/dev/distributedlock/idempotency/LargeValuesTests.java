@@ -22,7 +22,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Random;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -30,6 +32,7 @@ import com.sun.management.ThreadMXBean;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -97,7 +100,6 @@ class LargeValuesTests {
 			random.ints(5, 0, web.size()).forEach((other) -> node.add(web.get(other)));
 		}
 		return Stream.of(Named.of("layers", layers.get(0)), Named.of("cycles", web),
-				Named.of("string", Collections.nCopies(500_000, "x".repeat(100_000))),
 				Named.of("list", Collections.nCopies(500_000, random.ints(5000).boxed().toList())));
 	}
 
@@ -108,6 +110,25 @@ class LargeValuesTests {
 		String stored = this.json.write(this.method, value, Assertions::fail);
 		assertThatExceptionOfType(ResultNotReplayableException.class)
 			.isThrownBy(() -> this.json.read(this.method, stored));
+	}
+
+	@Test
+	void sharedAttachmentIsReadOnce() {
+		byte[] attachment = new byte[1_000_000];
+		String request = request(Collections.nCopies(100_000, attachment));
+		assertThat(request(List.of(attachment, attachment)))
+			.isEqualTo(request(List.of(attachment, attachment.clone())));
+		attachment[attachment.length - 1]++;
+		assertThat(request(Collections.nCopies(100_000, attachment))).isNotEqualTo(request);
+	}
+
+	@Test
+	void largeSetIsComparedCompletelyInAnyOrder() {
+		NavigableSet<Integer> numbers = new TreeSet<>(new Random(SEED).ints(5000).boxed().toList());
+		String request = request(numbers);
+		assertThat(request(numbers.descendingSet())).isEqualTo(request);
+		numbers.add(numbers.pollLast() + 1);
+		assertThat(request(numbers)).isNotEqualTo(request);
 	}
 
 	private long[] cost(Object value) {

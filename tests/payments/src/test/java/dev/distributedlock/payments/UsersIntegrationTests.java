@@ -40,9 +40,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.security.authentication.AnonymousAuthenticationToken;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.GrantedAuthority;
+import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.oauth2.client.authentication.OAuth2AuthenticationToken;
 import org.springframework.security.oauth2.core.OAuth2AccessToken;
@@ -91,7 +93,7 @@ class UsersIntegrationTests {
 	void anotherUserIssuerOrTenantIsRejected(String path, CapturedOutput output) {
 		bank.post(path, this.key, Instance.token()).expect(200);
 		for (String other : List.of("sub=bob", "iss=https://two.example", "tid=2", "tenant=2", "custom:tenantId=2",
-				"org_id=2")) {
+				"org_id=2", "activeTenantId=2", "organisation=2")) {
 			bank.post(path, this.key, Instance.token(other)).expect(422);
 		}
 		assertThat(Payments.runs).containsEntry(this.key, 1);
@@ -136,6 +138,10 @@ class UsersIntegrationTests {
 				Named.of("authority", (tenant) -> signIn(null, session(), tenant)),
 				Named.of("details", (tenant) -> signIn(null, new TenantDetails(tenant), "ROLE_USER")),
 				Named.of("API key", (tenant) -> signIn(tenant, session(), "ROLE_USER")),
+				Named.of("guest", UsersIntegrationTests::guest),
+				Named.of("ticket",
+						(event) -> new Jwt(random(), null, null, Map.of("alg", "HS256"),
+								Instance.claims("event_id=" + event))),
 				Named.of("subclass", TenantJwt::new), Named.of("lambda", (tenant) -> (Principal) () -> tenant));
 	}
 
@@ -183,6 +189,12 @@ class UsersIntegrationTests {
 				List.<GrantedAuthority>of(() -> authority));
 		user.setDetails(details);
 		return user;
+	}
+
+	private static Authentication guest(String session) {
+		var guest = new AnonymousAuthenticationToken("key", "guest", AuthorityUtils.createAuthorityList("GUEST"));
+		guest.setDetails(new WebAuthenticationDetails("127.0.0.1", session));
+		return guest;
 	}
 
 	private static WebAuthenticationDetails session() {
