@@ -111,8 +111,7 @@ public final class Sha256 {
 			throw new IllegalArgumentException("The fingerprint secret must not be blank");
 		}
 		if (value != null) {
-			// If the provider rejects the secret, fail now and not while reporting an
-			// error.
+			// A rejected secret must fail now, not while an error is reported.
 			hmac(value, "");
 		}
 		secret = value;

@@ -79,8 +79,7 @@ final class LoadedEntities {
 					addParts(next, pending);
 				}
 				catch (IllegalAccessException | RuntimeException | LinkageError ex) {
-					// The method has run, so a part that cannot be read must not fail the
-					// call.
+					// The method has run, so an unreadable part must not fail the call.
 				}
 			}
 		}

@@ -144,8 +144,7 @@ final class ResultTable {
 		try {
 			boolean mariaDb = ServerChecks.supportedDialect(connection).equals("mariadb");
 			find(connection, mariaDb ? " lock in share mode nowait" : " for share nowait", id, this.clock.millis());
-			// Releases the lock on the gap of a missing row, unless a statement preceded
-			// it.
+			// Releases a gap lock, unless a statement preceded the savepoint.
 			connection.rollback(start);
 			return false;
 		}

@@ -132,8 +132,7 @@ final class StorageMapper {
 		return application.rebuild()
 			.disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
 					DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-			// Indentation grows with the depth, and the first caller still needs the
-			// result.
+			// Indentation grows with the depth, and the caller still needs the result.
 			.disable(SerializationFeature.INDENT_OUTPUT, SerializationFeature.CLOSE_CLOSEABLE)
 			.enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
 			.addModules(module, new BuiltTypesModule());

@@ -40,8 +40,7 @@ final class StoredRequests {
 	private final @Nullable String key;
 
 	StoredRequests(@Nullable String secret) {
-		// Derived, because logs and the endpoint show the HMACs of lock keys that clients
-		// choose.
+		// Derived, because logs show the HMACs of lock keys that clients choose.
 		this.key = (secret != null) ? hmac(secret, "idempotent requests") : null;
 	}
 

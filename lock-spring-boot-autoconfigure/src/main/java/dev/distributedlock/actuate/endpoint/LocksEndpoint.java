@@ -325,8 +325,7 @@ public final class LocksEndpoint {
 	HolderDescriptor holder(String name, @Nullable String key, @Nullable String identity, boolean showKeys) {
 		LockAddress address = new LockAddress(name, key, identity);
 		HolderDescriptor inStore = this.lookup.holder(address, display(showKeys));
-		// A fingerprint that the store has resolved belongs to the lock that it has
-		// found.
+		// A fingerprint that the store has resolved belongs to the store's lock.
 		boolean found = inStore.holder() != null && !this.inTransaction.include(name);
 		return (!found && this.inTransaction.mayInclude(address)) ? inStore.inconclusive(TransactionScopedLocks.NOTE)
 				: inStore;
