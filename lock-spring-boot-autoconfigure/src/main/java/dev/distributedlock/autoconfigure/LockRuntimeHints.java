@@ -74,8 +74,11 @@ final class LockRuntimeHints implements RuntimeHintsRegistrar {
 			"org.springframework.data.redis.cache.RedisCacheManager#getCacheWriter",
 			"org.springframework.http.HttpHeaders#headerSet",
 			"org.springframework.jdbc.datasource.DataSourceTransactionManager#getDataSource",
-			"org.springframework.orm.jpa.JpaTransactionManager#getDataSource",
-			"org.springframework.security.core.authority.FactorGrantedAuthority#getAuthority",
+			"org.springframework.orm.jpa.JpaTransactionManager#getDataSource", "java.security.Principal#getName",
+			"org.springframework.security.core.GrantedAuthority#getAuthority",
+			"org.springframework.security.oauth2.client.authentication.OAuth2AuthenticationToken#getAuthorizedClientRegistrationId",
+			"org.springframework.security.oauth2.core.ClaimAccessor#getClaims",
+			"org.springframework.security.oauth2.core.OAuth2AuthenticatedPrincipal#getAttributes",
 			"org.springframework.util.MimeType#toString");
 
 	@Override

@@ -51,6 +51,9 @@ import org.springframework.util.StringUtils;
  */
 record DataFields(List<Field> fields, Map<Method, Field> getters, Set<Class<?>> hierarchy, boolean entity) {
 
+	/** The annotation is matched by name, because JPA is optional. */
+	static final String ENTITY = "jakarta.persistence.Entity";
+
 	/** The fields of their collections only store the elements. */
 	private static final Pattern COLLECTION_LIBRARIES = Pattern
 		.compile("(kotlinx?|scala|com\\.google|org\\.(apache|bson|eclipse|hibernate|springframework))\\..*");
@@ -81,7 +84,7 @@ record DataFields(List<Field> fields, Map<Method, Field> getters, Set<Class<?>> 
 	}
 
 	private static boolean isEntity(Class<?> type) {
-		return MergedAnnotations.from(type).isPresent("jakarta.persistence.Entity")
+		return MergedAnnotations.from(type).isPresent(ENTITY)
 				|| type.getName().equals("org.springframework.data.projection.TargetAware");
 	}
 

@@ -74,8 +74,6 @@ record IdempotentMethod(String name, DeclaredLock lock, Duration retention, Type
 
 	private static final String RESPONSE = "org.springframework.http.ResponseEntity";
 
-	private static final String ENTITY = "jakarta.persistence.Entity";
-
 	/** Returns a locked method, empty if it is not idempotent. */
 	static Optional<IdempotentMethod> of(LockedMethod operation, DeclaredStrings strings) {
 		DeclarationSite site = operation.locks().get(0).declaration();
@@ -163,7 +161,8 @@ record IdempotentMethod(String name, DeclaredLock lock, Duration retention, Type
 		}
 		Class<?> raw = type.toClass();
 		Stream.<Class<?>>iterate(raw, Objects::nonNull, Class::getSuperclass)
-			.filter((each) -> UNKEPT.contains(each.getName()) || MergedAnnotations.from(each).isPresent(ENTITY))
+			.filter((each) -> UNKEPT.contains(each.getName())
+					|| MergedAnnotations.from(each).isPresent(DataFields.ENTITY))
 			.findFirst()
 			.ifPresent((each) -> reject(ClassUtils.getShortName(each)));
 		Stream.concat(Stream.of(type.getComponentType()), Arrays.stream(type.getGenerics()))
