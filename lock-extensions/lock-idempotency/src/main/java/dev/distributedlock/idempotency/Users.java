@@ -26,6 +26,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import dev.distributedlock.idempotency.ObjectGraph.UnreadableException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -116,16 +117,28 @@ final class Users {
 	 * names.
 	 */
 	static List<String> originOf(Supplier<@Nullable Object> part) {
+		Map<?, ?> claims;
 		try {
-			return claimsOf(decoded(part.get())).entrySet()
-				.stream()
-				.filter((claim) -> CLAIMS_OF_ORIGIN.matcher(String.valueOf(claim.getKey())).matches())
-				.map((claim) -> ObjectGraph.ofUser(String.valueOf(claim.getKey()), claim.getValue()).toString())
-				.toList();
+			claims = claimsOf(decoded(part.get()));
 		}
 		// An application's own classes often implement only the methods that it calls.
 		catch (ReflectiveOperationException | RuntimeException ex) {
 			return List.of();
+		}
+		return claims.entrySet()
+			.stream()
+			.filter((claim) -> CLAIMS_OF_ORIGIN.matcher(String.valueOf(claim.getKey())).matches())
+			.map(Users::digest)
+			.toList();
+	}
+
+	private static String digest(Map.Entry<?, ?> claim) {
+		try {
+			return ObjectGraph.ofUser(String.valueOf(claim.getKey()), claim.getValue()).toString();
+		}
+		// It must count, but must not fail a call that does not even pass the user.
+		catch (UnreadableException ex) {
+			return claim.getKey() + "=" + claim.getValue();
 		}
 	}
 

@@ -160,6 +160,18 @@ class UsersIntegrationTests {
 		});
 	}
 
+	/** A claim converter may replace a tenant's ID with an object that is not a value. */
+	@ParameterizedTest
+	@ValueSource(strings = { "iss", "tenant" })
+	void unreadableTenantHidesNeitherItselfNorTheIssuer(String differing) {
+		assertOnlyReplayedToTheFirst((origin) -> {
+			Map<String, Object> claims = Instance.claims("tenant=shop", differing + "=" + origin);
+			claims.put("tenant", List.of(claims.get("tenant"), System.in));
+			SecurityContextHolder.getContext().setAuthentication(signIn(null, claims, "ROLE_USER"));
+			return bank.bean(Payments.class).caller(this.key);
+		});
+	}
+
 	@Test
 	void dataThatResemblesATokenIsComparedCompletely() {
 		assertOnlyReplayedToTheFirst(
