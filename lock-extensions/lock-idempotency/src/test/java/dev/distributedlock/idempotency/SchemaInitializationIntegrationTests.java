@@ -21,12 +21,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
+import dev.distributedlock.StaleTokenException;
 import dev.distributedlock.idempotency.AdaptedSchema.Shop;
 import dev.distributedlock.idempotency.IdempotencyIntegrationTests.Database;
 import dev.distributedlock.internal.jdbc.TableName;
@@ -42,6 +44,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for instances that create all tables of the library at startup.
@@ -146,6 +149,50 @@ class SchemaInitializationIntegrationTests {
 			assertThat(schema.admin()
 				.queryForList("select 1 from distributed_lock_result union select 1 from distributed_lock_fence"))
 				.isEmpty();
+		}
+	}
+
+	/** With empty tables, the payment would run again, and the stale token would pass. */
+	@ParameterizedTest
+	@EnumSource
+	void tablesWithTheirFormerNamesAreNotReplacedByEmptyOnes(Database database) {
+		try (AdaptedSchema schema = new AdaptedSchema(database)) {
+			List<String> receipts = new ArrayList<>();
+			creating(schema).run((context) -> {
+				receipts.add(context.getBean(Shop.class).pay("42"));
+				context.getBean(Shop.class).write("42", 2);
+			});
+			Map.of("distributed_lock_result", "idempotent_answer", "distributed_lock_fence", "lock_fence")
+				.forEach((table, former) -> {
+					schema.run("alter table " + table + " rename to " + former);
+					for (String configured : List.of("", schema.name)) {
+						creating(schema).withPropertyValues("distributed-lock.jdbc.schema=" + configured)
+							.run((context) -> assertThat(StartupFailure.analysis(context).getAction())
+								.containsSubsequence("rename", former, table));
+					}
+					schema.run("alter table " + former + " rename to " + table);
+				});
+			creating(schema).run((context) -> {
+				Shop shop = context.getBean(Shop.class);
+				assertThat(receipts).containsExactly(shop.pay("42"));
+				assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> shop.write("42", 1));
+			});
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void anotherApplicationMayHaveTablesWithTheFormerNames(Database database) {
+		try (AdaptedSchema shared = new AdaptedSchema(database); AdaptedSchema own = new AdaptedSchema(database)) {
+			String foreignTables = "create table idempotent_answer (id int); create table lock_fence (id int)";
+			shared.run(foreignTables);
+			creating(shared).withPropertyValues("distributed-lock.jdbc.schema=" + own.name)
+				.run(AdaptedSchema::assertWorks);
+			creating(own.run(foreignTables)).run(AdaptedSchema::assertWorks);
+			creating(shared)
+				.withPropertyValues("distributed-lock.idempotency.table=results",
+						"distributed-lock.fencing.jdbc.table=fences")
+				.run(AdaptedSchema::assertWorks);
 		}
 	}
 

@@ -40,11 +40,14 @@ public final class TableCreation {
 	 * @param dataSource the database
 	 * @param table the table, as in a statement
 	 * @param script creates the table
+	 * @throws StoreStartupException if the table still has the name of an earlier
+	 * snapshot
 	 */
 	public static void ifMissing(DataSource dataSource, String table, Runnable script) {
 		if (exists(dataSource, table)) {
 			return;
 		}
+		rejectFormerName(dataSource, table);
 		try {
 			script.run();
 		}
@@ -53,6 +56,20 @@ public final class TableCreation {
 			if (!exists(dataSource, table)) {
 				throw ex;
 			}
+		}
+	}
+
+	private static void rejectFormerName(DataSource dataSource, String table) {
+		String former = table.replaceFirst("\\bdistributed_lock_result$", "idempotent_answer")
+			.replaceFirst("\\bdistributed_lock_fence$", "lock_fence");
+		if (!former.equals(table) && exists(dataSource, former)) {
+			throw new StoreStartupException(
+					"The table '" + table + "' was not created, because there is one with its former name, '" + former
+							+ "'. With an empty table, retries would run again, or stale holders could write.",
+					"Stop all instances, and rename '" + former + "' to '" + table
+							+ "'. If it has a column 'answer', rename that to 'result'. "
+							+ "If it belongs to another application, create '" + table + "' yourself.",
+					null);
 		}
 	}
 
