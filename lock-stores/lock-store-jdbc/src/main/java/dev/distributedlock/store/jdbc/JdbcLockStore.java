@@ -52,6 +52,8 @@ import dev.distributedlock.store.jdbc.LockCommand.ReleaseAndAttempt;
 import dev.distributedlock.store.jdbc.LockCommand.Renewal;
 import dev.distributedlock.store.jdbc.LockCommand.Shortening;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A {@link LockStore} in a relational database, with a row for each lock.
@@ -69,6 +71,8 @@ public final class JdbcLockStore implements LockStore {
 
 	/** The name of this store in {@code distributed-lock.store}. */
 	public static final String NAME = "jdbc";
+
+	private static final Logger logger = LoggerFactory.getLogger(JdbcLockStore.class);
 
 	/** How much longer the network timeout is than the statement timeout. */
 	private static final Duration GRACE = Duration.ofSeconds(2);
@@ -124,6 +128,9 @@ public final class JdbcLockStore implements LockStore {
 		this.options = options;
 		this.workers = new ConnectionWorkers(sessions, options.workers(), options.table(), this.timer);
 		this.dialect = (options.dialect() != null) ? JdbcDialect.of(options.dialect()) : detect();
+		if (this.dialect == JdbcDialect.SQLSERVER || this.dialect == JdbcDialect.ORACLE) {
+			logger.info("The lock store's dialect '{}' has never been tested on a real server", this.dialect.id());
+		}
 		this.table = new LockTable(this.dialect, options.table(), options.commandTimeout());
 		this.tableCheck = new LockTableCheck(this.table, options.table());
 		this.poll = new GrantPoll(this.subscribers, this.timer, options.pollInterval(), this::receivesNoMessages,

@@ -44,6 +44,9 @@ import org.awaitility.Awaitility;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
@@ -54,6 +57,8 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
@@ -108,6 +113,19 @@ class JdbcLockStoreAutoConfigurationTests {
 				context.getBean(LockRegistry.class).acquire(LockRequest.of("orders", 42)).close();
 				JdbcTemplate database = new JdbcTemplate(context.getBean(DataSource.class));
 				assertThat(database.queryForObject("select count(*) from shop_locks", Integer.class)).isOne();
+			});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "oracle, true", "sqlserver, true", "h2, false", "postgresql, false" })
+	@ExtendWith(OutputCaptureExtension.class)
+	void logSaysIfTheDatabaseIsUntested(String dialect, boolean untested, CapturedOutput output) {
+		this.runner
+			.withPropertyValues("distributed-lock.jdbc.dialect=" + dialect, "distributed-lock.jdbc.fail-fast=false",
+					"distributed-lock.jdbc.initialize-schema=never")
+			.run((context) -> {
+				context.getBean(LockStore.class);
+				assertThat(output.getAll().contains("'" + dialect + "' has never been tested")).isEqualTo(untested);
 			});
 	}
 
