@@ -146,6 +146,7 @@ class CassandraFaultsIntegrationTests {
 	}
 
 	@Test
+	@Tag("smoke")
 	void attemptWhoseResponseWasLostIsRetriedWithTheSameToken() {
 		loseTheAnswerTo("owner");
 		long token = await(this.store.holder(this.key)).orElseThrow().token();

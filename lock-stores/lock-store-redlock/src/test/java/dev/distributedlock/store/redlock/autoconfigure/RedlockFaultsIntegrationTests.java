@@ -55,6 +55,7 @@ class RedlockFaultsIntegrationTests {
 	}
 
 	@Test
+	@Tag("smoke")
 	void noGrantIsWrongWhileTwoOfFiveServersAtATimeAreKilled() {
 		this.instance.run((first) -> this.instance.run((second) -> {
 			List<LockStore> stores = List.of(first.getBean(LockStore.class), second.getBean(LockStore.class));
