@@ -167,9 +167,11 @@ public final class IdempotencyAutoConfiguration {
 							+ ex.getMessage(),
 					"Create the table '" + results.name() + "' as shown in " + Guides.URL
 							+ "guides/idempotency.md#2-create-the-table, or set "
-							+ "'distributed-lock.jdbc.initialize-schema' to 'always'. If it has another schema or name, "
-							+ "set '" + DatabaseSchema.PROPERTY + "' or '" + TABLE_PROPERTY
-							+ "'. Its columns must match those in the script. "
+							+ "'distributed-lock.jdbc.initialize-schema' to 'always'. "
+							+ "If you have its predecessor 'idempotent_answer', rename that instead, and its column "
+							+ "'answer' to 'result': with an empty table, retries run again. "
+							+ "If the table has another schema or name, set '" + DatabaseSchema.PROPERTY + "' or '"
+							+ TABLE_PROPERTY + "'. Its columns must match those in the script. "
 							+ "The user needs select, insert, update and delete on it.",
 					ex);
 		}

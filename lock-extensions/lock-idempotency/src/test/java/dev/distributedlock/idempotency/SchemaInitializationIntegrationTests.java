@@ -45,6 +45,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Tests for instances that create all tables of the library at startup.
@@ -175,6 +176,37 @@ class SchemaInitializationIntegrationTests {
 			creating(schema).run((context) -> {
 				Shop shop = context.getBean(Shop.class);
 				assertThat(receipts).containsExactly(shop.pay("42"));
+				assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> shop.write("42", 1));
+			});
+		}
+	}
+
+	/** By default, the user creates the tables, and must not be led to empty ones. */
+	@ParameterizedTest
+	@EnumSource(names = { "POSTGRESQL", "MYSQL", "MARIADB" })
+	void adviceForMissingTablesKeepsTheRowsOfTheFormerOnes(Database database) {
+		try (AdaptedSchema schema = new AdaptedSchema(database).create()) {
+			ApplicationContextRunner application = schema.application();
+			List<String> receipts = new ArrayList<>();
+			application.run((context) -> {
+				receipts.add(context.getBean(Shop.class).pay("42"));
+				context.getBean(Shop.class).write("42", 2);
+			});
+			schema.run("alter table distributed_lock_result rename column result to answer");
+			schema.run("alter table distributed_lock_result rename to idempotent_answer");
+			schema.run("alter table distributed_lock_fence rename to lock_fence");
+			for (String step : List.of("alter table idempotent_answer rename to distributed_lock_result",
+					"alter table distributed_lock_result rename column answer to result")) {
+				application.run((context) -> assertThat(StartupFailure.analysis(context).getAction())
+					.contains("'idempotent_answer', rename", "'answer' to 'result'"));
+				schema.run(step);
+			}
+			application.run((context) -> {
+				Shop shop = context.getBean(Shop.class);
+				assertThat(receipts).containsExactly(shop.pay("42"));
+				assertThatIllegalStateException().isThrownBy(() -> shop.write("42", 1))
+					.withMessageContaining("'lock_fence', rename");
+				schema.run("alter table lock_fence rename to distributed_lock_fence");
 				assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> shop.write("42", 1));
 			});
 		}

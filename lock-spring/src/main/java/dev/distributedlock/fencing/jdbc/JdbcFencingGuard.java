@@ -132,7 +132,9 @@ public final class JdbcFencingGuard implements FencingGuard {
 			throw new IllegalStateException("The fencing guard cannot use the table '" + this.table
 					+ "'. Create it with your migration tool, as shown in " + Guides.URL
 					+ "guides/fencing.md#create-the-table, or set distributed-lock.fencing.jdbc.initialize-schema=embedded to create it "
-					+ "at startup in an in-memory database such as H2 ('always' for any database)", ex);
+					+ "at startup in an in-memory database such as H2 ('always' for any database). "
+					+ "If you have its predecessor 'lock_fence', rename that instead: "
+					+ "with an empty table, stale holders can write", ex);
 		}
 	}
 
