@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.comparison;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -128,33 +129,38 @@ enum Difference {
 	 */
 	SUSPECTED_POOL_DEADLOCK(LockDeadlockException.class, "connection pool is deadlocked"),
 
-	/** A caller that does not want to wait gets its result within the command timeout. */
-	COMMAND_TIMEOUT(LockStoreException.class, "did not answer"),
+	/**
+	 * A caller that does not want to wait gets its result within the command timeout. The
+	 * engine and the Redis client both apply that timeout, and either can be first.
+	 */
+	COMMAND_TIMEOUT(LockStoreException.class, "did not answer", "no response in time"),
 
 	/** Operators need to know about timeouts, even if retries hide them from callers. */
 	FAILING_STORE("The store 'redis' is failing");
 
 	private final @Nullable Class<? extends Exception> exception;
 
-	private final String message;
+	private final List<String> wordings;
 
 	Difference(String warning) {
 		this(null, warning);
 	}
 
-	Difference(@Nullable Class<? extends Exception> exception, String message) {
+	Difference(@Nullable Class<? extends Exception> exception, String... wordings) {
 		this.exception = exception;
-		this.message = message;
+		this.wordings = List.of(wordings);
 	}
 
 	boolean matches(String logLine) {
-		return logLine.contains(this.message);
+		return this.wordings.stream().anyMatch(logLine::contains);
 	}
 
 	void assertCaused(@Nullable Throwable failure) {
 		assertThat(Stream.iterate(failure, Objects::nonNull, Throwable::getCause))
 			.as("the failure for %s, and its causes", this)
-			.anySatisfy((cause) -> assertThat(cause).isInstanceOf(this.exception).hasMessageContaining(this.message));
+			.anySatisfy((cause) -> assertThat(cause).isInstanceOf(this.exception)
+				.message()
+				.containsAnyOf(this.wordings.toArray(String[]::new)));
 	}
 
 }
