@@ -26,6 +26,8 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.Ticker;
 import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.internal.concurrent.Timeline;
+import dev.distributedlock.internal.concurrent.TimerThread;
 import org.redisson.api.RScript;
 import org.redisson.api.RTopic;
 import org.redisson.api.RedissonClient;
@@ -52,7 +54,7 @@ public final class FreeLocks {
 	public static void main(String[] arguments) {
 		boolean cpu = List.of(arguments).contains("cpu");
 		// Under a debugger, a lock can take longer than the command timeout.
-		Ticker ticker = cpu ? Ticker.system() : () -> 42;
+		Ticker ticker = cpu ? Ticker.system() : new WithoutHeartbeat(() -> 42, new TimerThread("timer"));
 		LockRegistry registry = DefaultLockRegistry.builder(new RedissonLockStore(client(), "lock"))
 			.instance("shop-1")
 			.ticker(ticker)
@@ -122,6 +124,30 @@ public final class FreeLocks {
 
 	private static <T> T proxy(Class<T> type, InvocationHandler handler) {
 		return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] { type }, handler));
+	}
+
+	/**
+	 * A timeline whose periodic tasks do nothing. A heartbeat that finds a lease in the
+	 * middle of {@code close()} releases it on the timer's thread, where instructions are
+	 * not counted. Tasks are still scheduled, so that the cost of that is counted.
+	 */
+	private record WithoutHeartbeat(Ticker clock, Timeline timer) implements Timeline {
+
+		@Override
+		public long nanos() {
+			return this.clock.nanos();
+		}
+
+		@Override
+		public Runnable after(long delayNanos, Runnable task) {
+			return this.timer.after(delayNanos, task);
+		}
+
+		@Override
+		public Runnable every(long pauseNanos, Runnable task) {
+			return this.timer.every(pauseNanos, NO_TASK);
+		}
+
 	}
 
 }
