@@ -1,7 +1,7 @@
 ---------------------------- MODULE LockProtocol ----------------------------
 (***************************************************************************)
 (* The protocol by which threads of several JVMs share one lock: acquire,  *)
-(* enlist, grant, claim, renew, pass, exchange, release, expiry; with      *)
+(* enlist, grant, confirm, renew, pass, exchange, release, expiry; with    *)
 (* messages that are late or lost, pauses, crashes and callers who give up *)
 (* at any moment.  README.md next to this file explains how to read and    *)
 (* run it, what it leaves out and what it does not prove.                  *)
@@ -33,12 +33,11 @@ CONSTANTS
 VARIABLES
     store,      \* lock, queue, last token; one atomic script changes it
     pushes,     \* pushed grants in flight
-    late,       \* acquire commands whose sender gave up on them, still in flight
+    late,       \* attempts and confirmations whose sender gave up on them, still in flight
     phase,      \* of each acquisition: new, line, handed, held, lost, done
-    ask,        \* its attempt in flight: none, sent, granted, denied
+    ask,        \* its attempt or confirmation in flight: none, sent, granted, denied, refused
     due,        \* whether an attempt is due without the poll (kept only if there is no poll)
     asked,      \* whether it has ever asked
-    proof,      \* the last denial: when it was asked, and the token of the holder
     hold,       \* of each JVM: the grant which its first in line uses
     kept,       \* rest of a lost token range (a planted bug)
     renewal,    \* of each JVM: the renewal in flight
@@ -48,7 +47,7 @@ VARIABLES
     excused,    \* owners with a command that came after its sender gave up on it
     history     \* what the properties need to know about the past
 
-vars == <<store, pushes, late, phase, ask, due, asked, proof, hold, kept, renewal, duty, up,
+vars == <<store, pushes, late, phase, ask, due, asked, hold, kept, renewal, duty, up,
           faults, excused, history>>
 
 -----------------------------------------------------------------------------
@@ -76,10 +75,9 @@ Min(S) == CHOOSE x \in S : \A y \in S : x <= y
 Without(seq, a) == SelectSeq(seq, LAMBDA x : x # a)
 In(seq, a) == \E i \in 1..Len(seq) : seq[i] = a
 
-Free == [s |-> 0, tok |-> 0, ttl |-> 0]
+Free == [s |-> 0, tok |-> 0, ttl |-> 0, full |-> FALSE]
 NoHold == [s |-> 0, tok |-> 0, last |-> 0, left |-> 0, passes |-> 0]
-NoAsk == [st |-> "none", left |-> 0, prev |-> 0, tok |-> 0]
-NoProof == [tok |-> 0, left |-> 0]
+NoAsk == [st |-> "none", left |-> 0, prev |-> 0, tok |-> 0, offer |-> 0]
 NoRenewal == [st |-> "none", s |-> 0, left |-> 0]
 
 Init ==
@@ -90,9 +88,8 @@ Init ==
     /\ ask = [a \in Acqs |-> NoAsk]
     /\ due = [a \in Acqs |-> TRUE]
     /\ asked = [a \in Acqs |-> FALSE]
-    /\ proof = [a \in Acqs |-> NoProof]
     /\ hold = [j \in Jvms |-> NoHold]
-    /\ kept = [j \in Jvms |-> NoProof]
+    /\ kept = [j \in Jvms |-> 0]
     /\ renewal = [j \in Jvms |-> NoRenewal]
     /\ duty = {} /\ up = Jvms /\ faults = MaxFaults /\ excused = {}
     /\ history = [newest |-> 0, ordered |-> TRUE, arrived |-> <<>>, fifo |-> TRUE,
@@ -126,7 +123,7 @@ Become(w) ==
 
 Grant(w, a, ttl) ==
     LET ahead == {i \in 1..Len(w.arrived) : \A k \in 1..i : w.arrived[k] # a}
-    IN [w EXCEPT !.lock = [s |-> a, tok |-> w.counter + 1, ttl |-> ttl],
+    IN [w EXCEPT !.lock = [s |-> a, tok |-> w.counter + 1, ttl |-> ttl, full |-> ttl = Lease],
                  !.counter = @ + Range,
                  !.queue = Without(@, a),
                  !.fifo = @ /\ (phase[a] = "line" => \A i \in ahead : phase[w.arrived[i]] # "line"),
@@ -147,17 +144,23 @@ GrantHead(w) ==
 
 Enlist(w, a) == IF In(w.queue, a) THEN w ELSE [w EXCEPT !.queue = Append(@, a)]
 
+Prolong(w) == [w EXCEPT !.lock.ttl = Lease, !.lock.full = TRUE]
+
 Acquire(w0, a, prev) ==
     LET w1 == IF prev # 0 /\ w0.lock.s = prev THEN [w0 EXCEPT !.lock = Free] ELSE w0
         w == IF phase[a] = "line" /\ ~In(w1.arrived, a) /\ w1.lock.s # a
              THEN [w1 EXCEPT !.arrived = Append(@, a)] ELSE w1
     IN IF w.lock.s = a
-       THEN {[w EXCEPT !.lock.ttl = Max(@, Lease)]}
+       THEN {Prolong(w)}
        ELSE IF w.lock.s # 0
        THEN {Enlist(w, a)}
        ELSE IF w.queue = <<>> \/ Head(w.queue) = a \/ Bug("barging")
        THEN {Grant(w, a, Lease)}
-       ELSE {IF g.lock.s = a THEN [g EXCEPT !.lock.ttl = Lease] ELSE g : g \in GrantHead(Enlist(w, a))}
+       ELSE {IF g.lock.s = a THEN Prolong(g) ELSE g : g \in GrantHead(Enlist(w, a))}
+
+(* A confirmation is a renewal: it neither grants nor enlists. *)
+IsHeld(w, a, tok) == w.lock.s = a /\ w.lock.tok = tok
+Confirm(w, a, tok) == IF IsHeld(w, a, tok) THEN Prolong(w) ELSE w
 
 Release(w, s) ==
     IF w.lock.s = s \/ (Bug("release-any-owner") /\ w.lock.s # 0)
@@ -172,7 +175,7 @@ Join(a) ==
     /\ phase[a] = "new" /\ Home[a] \in up
     /\ \A b \in Members[Home[a]] : b < a => phase[b] # "new"
     /\ phase' = [phase EXCEPT ![a] = "line"]
-    /\ UNCHANGED <<store, pushes, late, ask, due, asked, proof, hold, kept, renewal, duty, up, faults,
+    /\ UNCHANGED <<store, pushes, late, ask, due, asked, hold, kept, renewal, duty, up, faults,
                    excused, history>>
 
 (* Of an attempt that is in flight when its acquisition no longer needs it, only what *)
@@ -183,7 +186,7 @@ Idle(q) == [q EXCEPT !.left = 0, !.tok = 0]
 (* about it.                                                                        *)
 Undone(a) == IF Home[a] \notin up \/ hold[Home[a]].s = a \/ First(Home[a]) = a THEN {} ELSE {a}
 
-Send(a, prev) == [st |-> "sent", left |-> Lease - Margin, prev |-> prev, tok |-> 0]
+Send(a, prev) == [st |-> "sent", left |-> Lease - Margin, prev |-> prev, tok |-> 0, offer |-> 0]
 
 (* The first attempt is immediate; later ones are polls at arbitrary times. *)
 Attempt(a) ==
@@ -192,30 +195,38 @@ Attempt(a) ==
     /\ ask' = [ask EXCEPT ![a] = Send(a, 0)]
     /\ asked' = [asked EXCEPT ![a] = TRUE]
     /\ due' = IF Bug("no-poll") THEN [due EXCEPT ![a] = FALSE] ELSE due
-    /\ UNCHANGED <<store, pushes, late, phase, proof, hold, kept, renewal, duty, up, faults, excused,
+    /\ UNCHANGED <<store, pushes, late, phase, hold, kept, renewal, duty, up, faults, excused,
                    history>>
 
-Arrive(a) ==
-    /\ ask[a].st = "sent"
+AttemptArrives(a) ==
+    /\ ask[a].st = "sent" /\ ask[a].offer = 0
     /\ \E w \in Acquire(World, a, ask[a].prev) :
         /\ Become(w) /\ Changed(w)
         /\ ask' = [ask EXCEPT ![a] = IF w.lock.s = a
                                      THEN [@ EXCEPT !.st = "granted", !.prev = 0, !.tok = w.lock.tok]
                                      ELSE IF Home[a] \notin up THEN NoAsk
-                                     ELSE IF phase[a] # "line" THEN [NoAsk EXCEPT !.st = "denied"]
-                                     ELSE [@ EXCEPT !.st = "denied", !.prev = 0, !.tok = w.lock.tok]]
+                                     ELSE [NoAsk EXCEPT !.st = "denied"]]
         /\ duty' = IF ask[a].prev # 0 /\ store.lock.s # ask[a].prev THEN duty \cup Undone(ask[a].prev) ELSE duty
-    /\ UNCHANGED <<late, phase, due, asked, proof, hold, kept, renewal, up, faults, excused>>
+    /\ UNCHANGED <<late, phase, due, asked, hold, kept, renewal, up, faults, excused>>
+
+ConfirmationArrives(a) ==
+    /\ ask[a].st = "sent" /\ ask[a].offer # 0
+    /\ Become(Confirm(World, a, ask[a].offer))
+    /\ ask' = [ask EXCEPT ![a] = IF IsHeld(World, a, @.offer) \/ Bug("old-grant-used")
+                                 THEN [@ EXCEPT !.st = "granted", !.tok = ask[a].offer, !.offer = 0]
+                                 ELSE [NoAsk EXCEPT !.st = "refused"]]
+    /\ UNCHANGED <<late, phase, due, asked, hold, kept, renewal, duty, up, faults, excused, history>>
+
+Arrive(a) == AttemptArrives(a) \/ ConfirmationArrives(a)
 
 (* Start using a grant; what was kept of an old range is a planted bug. *)
 Use(a, tok, left) ==
     LET j == Home[a]
-        old == kept[j].tok # 0
+        old == kept[j] # 0
     IN /\ phase' = [phase EXCEPT ![a] = "handed"]
-       /\ hold' = [hold EXCEPT ![j] = [s |-> a, tok |-> IF old THEN kept[j].tok ELSE tok,
+       /\ hold' = [hold EXCEPT ![j] = [s |-> a, tok |-> IF old THEN kept[j] ELSE tok,
                                        last |-> tok + Range - 1, left |-> left, passes |-> 0]]
-       /\ kept' = [kept EXCEPT ![j] = NoProof]
-       /\ proof' = [proof EXCEPT ![a] = NoProof]
+       /\ kept' = [kept EXCEPT ![j] = 0]
        /\ asked' = [asked EXCEPT ![a] = FALSE]
        /\ pushes' = {m \in pushes : m.s # a}
 
@@ -224,23 +235,26 @@ AnswerGranted(a) ==
     /\ ask' = [ask EXCEPT ![a] = NoAsk]
     /\ IF phase[a] = "line"
        THEN IF ask[a].left > 0
-            THEN Use(a, ask[a].tok, ask[a].left) /\ UNCHANGED <<due, duty>>
-            ELSE due' = [due EXCEPT ![a] = TRUE] /\ UNCHANGED <<pushes, phase, asked, hold, kept, proof, duty>>
+            THEN /\ Use(a, ask[a].tok, IF Bug("grant-from-receipt") THEN Lease - Margin ELSE ask[a].left)
+                 /\ UNCHANGED <<due, duty>>
+            ELSE due' = [due EXCEPT ![a] = TRUE] /\ UNCHANGED <<pushes, phase, asked, hold, kept, duty>>
        ELSE /\ duty' = IF Bug("late-grant-ignored") THEN duty ELSE duty \cup Undone(a)
-            /\ UNCHANGED <<pushes, phase, asked, hold, kept, proof, due>>
+            /\ UNCHANGED <<pushes, phase, asked, hold, kept, due>>
     /\ UNCHANGED <<store, late, renewal, up, faults, excused, history>>
 
-(* What is left of a claim if the grant was made just after the attempt was sent. *)
-ClaimLeft(left) == IF left > Lease - Claim THEN left - (Lease - Claim) ELSE 0
+(* The grant has ended before its confirmation.  The owner is not used again: its *)
+(* caller continues as a later acquisition.                                       *)
+AnswerRefused(a) ==
+    /\ ask[a].st = "refused"
+    /\ ask' = [ask EXCEPT ![a] = NoAsk]
+    /\ phase' = [phase EXCEPT ![a] = "done"]
+    /\ asked' = [asked EXCEPT ![a] = FALSE]
+    /\ duty' = IF Home[a] \in up THEN duty \cup {a} ELSE duty
+    /\ UNCHANGED <<store, pushes, late, due, hold, kept, renewal, up, faults, excused, history>>
 
 AnswerDenied(a) ==
     /\ ask[a].st = "denied"
     /\ ask' = [ask EXCEPT ![a] = NoAsk]
-    /\ proof' = IF phase[a] = "line"
-                THEN [proof EXCEPT ![a] = IF ClaimLeft(ask[a].left) = 0 /\ ~Bug("grant-from-receipt")
-                                          THEN NoProof
-                                          ELSE [tok |-> ask[a].tok, left |-> ClaimLeft(ask[a].left)]]
-                ELSE proof
     /\ duty' = IF phase[a] = "line" \/ Bug("late-denial-ignored") THEN duty ELSE duty \cup Undone(a)
     /\ UNCHANGED <<store, pushes, late, phase, due, asked, hold, kept, renewal, up, faults,
                    excused, history>>
@@ -253,35 +267,36 @@ Fail(a) ==
     /\ due' = [due EXCEPT ![a] = TRUE]
     /\ \/ late' = late /\ UNCHANGED excused
        \/ /\ ask[a].st = "sent"
-          /\ late' = late \cup {[s |-> a, prev |-> ask[a].prev]}
+          /\ late' = late \cup {[s |-> a, prev |-> ask[a].prev, offer |-> ask[a].offer]}
           /\ excused' = excused \cup {a}
     /\ duty' = duty \cup (IF ask[a].prev # 0 /\ ~Bug("exchange-forgets") THEN {ask[a].prev} ELSE {})
                     \cup (IF phase[a] = "line" \/ hold[Home[a]].s = a THEN {} ELSE {a})
-    /\ UNCHANGED <<store, pushes, phase, asked, proof, hold, kept, renewal, up, history>>
+    /\ UNCHANGED <<store, pushes, phase, asked, hold, kept, renewal, up, history>>
 
 LateArrives(m) ==
     /\ late' = late \ {m}
-    /\ \E w \in Acquire(World, m.s, m.prev) : Become(w) /\ Changed(w)
-    /\ UNCHANGED <<phase, ask, due, asked, proof, hold, kept, renewal, duty, up, faults, excused>>
+    /\ \E w \in IF m.offer = 0 THEN Acquire(World, m.s, m.prev) ELSE {Confirm(World, m.s, m.offer)} :
+        Become(w) /\ Changed(w)
+    /\ UNCHANGED <<phase, ask, due, asked, hold, kept, renewal, duty, up, faults, excused>>
 
-(* A message that never arrives is a lost one.                                 *)
-(* A pushed grant is used if it was made after the denial, and then counts from *)
-(* when the denied attempt was sent, which was before the grant.               *)
+(* A message that never arrives is a lost one.  A pushed grant is only an offer: *)
+(* it is confirmed for the full lease, which counts from when the confirmation   *)
+(* was sent.  An attempt in flight is given up first (Fail).  The message stays, *)
+(* since it may be repeated, and so may a confirmation that has failed.          *)
 PushArrives(m) ==
     LET a == m.s
         j == Home[a]
-        left == IF Bug("grant-from-receipt") THEN Claim - Margin ELSE proof[a].left
     IN /\ j \in up
        /\ IF phase[a] = "line"
-          THEN IF proof[a].tok # 0 /\ (m.tok > proof[a].tok \/ Bug("old-grant-used")) /\ left > 0
-               THEN /\ Use(a, m.tok, left)
-                    /\ UNCHANGED <<ask, due, duty>>
-               ELSE /\ due' = [due EXCEPT ![a] = TRUE]
-                    /\ pushes' = pushes \ {m}
-                    /\ UNCHANGED <<phase, ask, asked, hold, kept, proof, duty>>
+          THEN /\ ask[a].st = "none"
+               /\ IF Bug("grant-unconfirmed")
+                  THEN IsHeld(World, a, m.tok) /\ Use(a, m.tok, store.lock.ttl - Margin) /\ UNCHANGED ask
+                  ELSE /\ ask' = [ask EXCEPT ![a] = [Send(a, 0) EXCEPT !.offer = m.tok]]
+                       /\ UNCHANGED <<pushes, phase, asked, hold, kept>>
+               /\ UNCHANGED <<due, duty>>
           ELSE /\ duty' = IF hold[j].s = a \/ First(j) = a THEN duty ELSE duty \cup {a}
                /\ pushes' = pushes \ {m}
-               /\ UNCHANGED <<phase, ask, asked, hold, kept, proof, due>>
+               /\ UNCHANGED <<phase, ask, asked, hold, kept, due>>
        /\ UNCHANGED <<store, late, renewal, up, faults, excused, history>>
 
 (* The caller's thread finally runs and checks whether the grant is still valid. *)
@@ -292,7 +307,7 @@ Wake(a) ==
        /\ phase' = [phase EXCEPT ![a] = "held"]
        /\ history' = [history EXCEPT !.ordered = @ /\ h.tok > history.newest,
                                      !.newest = Max(@, h.tok)]
-       /\ UNCHANGED <<store, pushes, late, ask, due, asked, proof, hold, kept, renewal, duty, up,
+       /\ UNCHANGED <<store, pushes, late, ask, due, asked, hold, kept, renewal, duty, up,
                       faults, excused>>
 
 (* The response to a renewal is ignored if the hold has ended. *)
@@ -309,13 +324,13 @@ Drop(j) ==
        /\ ask' = IF phase[a] = "handed" THEN ask ELSE [ask EXCEPT ![a] = Idle(@)]
        /\ duty' = IF phase[a] = "handed" /\ h.s = a THEN duty ELSE duty \cup {h.s}
        /\ kept' = IF Bug("range-kept") /\ h.tok < h.last
-                  THEN [kept EXCEPT ![j] = [tok |-> h.tok + 1, left |-> 0]] ELSE kept
+                  THEN [kept EXCEPT ![j] = h.tok + 1] ELSE kept
 
 Lose(j) ==
     /\ First(j) # 0 /\ Using(First(j)) /\ hold[j].left = 0
     /\ Drop(j)
     /\ renewal' = [renewal EXCEPT ![j] = Forgotten(@)]
-    /\ UNCHANGED <<store, pushes, late, proof, up, faults, excused, history>>
+    /\ UNCHANGED <<store, pushes, late, up, faults, excused, history>>
 
 (* The section ends: hand over to the next of the line if that is allowed. *)
 Pass(a) ==
@@ -330,7 +345,7 @@ Pass(a) ==
                                ![j].passes = @ + 1,
                                ![j].left = IF Bug("pass-renews") THEN Lease - Margin ELSE @]
        /\ ask' = [ask EXCEPT ![a] = Idle(@)]
-       /\ UNCHANGED <<store, pushes, late, due, asked, proof, kept, renewal, duty, up, faults,
+       /\ UNCHANGED <<store, pushes, late, due, asked, kept, renewal, duty, up, faults,
                       excused, history>>
 
 (* Else release and ask for the next of the line in one command. *)
@@ -344,7 +359,7 @@ Exchange(a) ==
        /\ renewal' = [renewal EXCEPT ![j] = Forgotten(@)]
        /\ asked' = [asked EXCEPT ![b] = TRUE]
        /\ due' = IF Bug("no-poll") THEN [due EXCEPT ![b] = FALSE] ELSE due
-       /\ UNCHANGED <<store, pushes, late, proof, kept, duty, up, faults, excused, history>>
+       /\ UNCHANGED <<store, pushes, late, kept, duty, up, faults, excused, history>>
 
 (* Else release. *)
 Close(a) ==
@@ -355,20 +370,19 @@ Close(a) ==
        /\ duty' = duty \cup {hold[j].s}
        /\ ask' = [ask EXCEPT ![a] = Idle(@)]
        /\ renewal' = [renewal EXCEPT ![j] = Forgotten(@)]
-       /\ UNCHANGED <<store, pushes, late, due, asked, proof, kept, up, faults, excused, history>>
+       /\ UNCHANGED <<store, pushes, late, due, asked, kept, up, faults, excused, history>>
 
 (* A RELEASE in the background, retried until acknowledged. *)
 ReleaseArrives(s, answered) ==
     /\ s \in duty
     /\ \E w \in Release(World, s) : Become(w) /\ Changed(w)
     /\ duty' = IF answered THEN duty \ {s} ELSE duty
-    /\ UNCHANGED <<late, phase, ask, due, asked, proof, hold, kept, renewal, up, faults, excused>>
+    /\ UNCHANGED <<late, phase, ask, due, asked, hold, kept, renewal, up, faults, excused>>
 
 (* Timeout, interrupt, cancel, shutdown; impossible once a grant was faster. *)
 GiveUp(a) ==
     /\ phase[a] = "line" \/ (Bug("successor-cancelled") /\ phase[a] = "handed")
     /\ phase' = [phase EXCEPT ![a] = "done"]
-    /\ proof' = [proof EXCEPT ![a] = NoProof]
     /\ duty' = IF asked[a] /\ phase[a] = "line" THEN duty \cup {a} ELSE duty
     /\ asked' = [asked EXCEPT ![a] = FALSE]
     /\ ask' = [ask EXCEPT ![a] = Idle(@)]
@@ -378,7 +392,7 @@ GiveUp(a) ==
 Renew(j) ==
     /\ Renews /\ hold[j].s # 0 /\ renewal[j].st = "none"
     /\ renewal' = [renewal EXCEPT ![j] = [st |-> "sent", s |-> hold[j].s, left |-> Lease - Margin]]
-    /\ UNCHANGED <<store, pushes, late, phase, ask, due, asked, proof, hold, kept, duty, up, faults,
+    /\ UNCHANGED <<store, pushes, late, phase, ask, due, asked, hold, kept, duty, up, faults,
                    excused, history>>
 
 RenewArrives(j) ==
@@ -388,7 +402,7 @@ RenewArrives(j) ==
                                             ELSE [@ EXCEPT !.st = IF held THEN "yes" ELSE "no"]]
        /\ store' = IF held THEN [store EXCEPT !.lock.ttl = Max(@, Lease)] ELSE store
        /\ excused' = IF held /\ ~Live(renewal[j].s) THEN excused \cup {renewal[j].s} ELSE excused
-       /\ UNCHANGED <<pushes, late, phase, ask, due, asked, proof, hold, kept, duty, up, faults, history>>
+       /\ UNCHANGED <<pushes, late, phase, ask, due, asked, hold, kept, duty, up, faults, history>>
 
 RenewAnswered(j) ==
     LET mine == j \in up /\ hold[j].s = renewal[j].s /\ First(j) # 0 /\ Using(First(j))
@@ -401,12 +415,12 @@ RenewAnswered(j) ==
                                                         THEN Lease - Margin ELSE Max(@, renewal[j].left)]
                           ELSE hold
                /\ UNCHANGED <<phase, ask, due, asked, duty, kept>>
-       /\ UNCHANGED <<store, pushes, late, proof, up, faults, excused, history>>
+       /\ UNCHANGED <<store, pushes, late, up, faults, excused, history>>
 
 RenewFails(j) ==
     /\ renewal[j].st # "none"
     /\ renewal' = [renewal EXCEPT ![j] = NoRenewal]
-    /\ UNCHANGED <<store, pushes, late, phase, ask, due, asked, proof, hold, kept, duty, up, faults,
+    /\ UNCHANGED <<store, pushes, late, phase, ask, due, asked, hold, kept, duty, up, faults,
                    excused, history>>
 
 -----------------------------------------------------------------------------
@@ -426,15 +440,13 @@ Tick ==
     /\ hold' = [j \in Jvms |-> [hold[j] EXCEPT !.left = Less(@)]]
     /\ ask' = [a \in Acqs |-> [ask[a] EXCEPT !.left = Less(@)]]
     /\ renewal' = [j \in Jvms |-> [renewal[j] EXCEPT !.left = Less(@)]]
-    /\ proof' = [a \in Acqs |-> IF proof[a].left <= 1 /\ ~Bug("grant-from-receipt")
-                                THEN NoProof ELSE [proof[a] EXCEPT !.left = Less(@)]]
     /\ UNCHANGED <<pushes, late, phase, due, asked, kept, duty, up, excused, history>>
 
 (* The clock of the store may be ahead by up to one tick per lease. *)
 ExpireEarly ==
     /\ store.lock.ttl = 1
     /\ Expiring(0)
-    /\ UNCHANGED <<pushes, late, phase, ask, due, asked, proof, hold, kept, renewal, duty, up, excused,
+    /\ UNCHANGED <<pushes, late, phase, ask, due, asked, hold, kept, renewal, duty, up, excused,
                    history>>
 
 Crash(j) ==
@@ -443,7 +455,6 @@ Crash(j) ==
     /\ up' = up \ {j}
     /\ phase' = [a \in Acqs |-> IF Home[a] = j THEN "done" ELSE phase[a]]
     /\ hold' = [hold EXCEPT ![j] = NoHold]
-    /\ proof' = [a \in Acqs |-> IF Home[a] = j THEN NoProof ELSE proof[a]]
     /\ duty' = duty \ Members[j]
     /\ ask' = [a \in Acqs |-> IF Home[a] # j THEN ask[a]
                               ELSE IF ask[a].st = "denied" THEN NoAsk ELSE Idle(ask[a])]
@@ -456,7 +467,7 @@ QueueForgotten ==
     /\ faults' = faults - 1
     /\ store' = [store EXCEPT !.queue = <<>>]
     /\ history' = [history EXCEPT !.arrived = <<>>]
-    /\ UNCHANGED <<pushes, late, phase, ask, due, asked, proof, hold, kept, renewal, duty, up, excused>>
+    /\ UNCHANGED <<pushes, late, phase, ask, due, asked, hold, kept, renewal, duty, up, excused>>
 
 (* The resource accepts a write unless it has seen a larger token.  A section whose *)
 (* hold is lost keeps writing until it notices.                                     *)
@@ -466,13 +477,13 @@ Write(a) ==
        /\ tok >= history.seen \/ Bug("no-fence")
        /\ history' = [history EXCEPT !.fenced = @ /\ tok >= history.seen,
                                      !.seen = Max(@, tok)]
-       /\ UNCHANGED <<store, pushes, late, phase, ask, due, asked, proof, hold, kept, renewal, duty, up,
+       /\ UNCHANGED <<store, pushes, late, phase, ask, due, asked, hold, kept, renewal, duty, up,
                       faults, excused>>
 
 -----------------------------------------------------------------------------
 OfAcquisition(a) ==
     \/ Join(a) \/ Attempt(a) \/ AnswerGranted(a) \/ AnswerDenied(a) \/ Fail(a) \/ Wake(a)
-    \/ Pass(a) \/ Exchange(a) \/ Close(a) \/ GiveUp(a) \/ Write(a)
+    \/ AnswerRefused(a) \/ Pass(a) \/ Exchange(a) \/ Close(a) \/ GiveUp(a) \/ Write(a)
     \/ ReleaseArrives(a, TRUE) \/ ReleaseArrives(a, FALSE)
 
 OfJvm(j) == Lose(j) \/ Renew(j) \/ RenewArrives(j) \/ RenewAnswered(j) \/ RenewFails(j) \/ Crash(j)
@@ -490,7 +501,7 @@ Next ==
 (* must arrive.  Strong fairness: responses do not keep timing out forever.         *)
 Fairness ==
     /\ \A a \in Acqs : /\ WF_vars(\/ Attempt(a) \/ Arrive(a) \/ AnswerGranted(a) \/ AnswerDenied(a)
-                                  \/ Pass(a) \/ Exchange(a) \/ Close(a))
+                                  \/ AnswerRefused(a) \/ Pass(a) \/ Exchange(a) \/ Close(a))
                        /\ WF_vars(ReleaseArrives(a, TRUE))
                        /\ SF_vars(Wake(a))
                        /\ SF_vars(AnswerGranted(a) /\ ask[a].left > 0)
@@ -513,6 +524,9 @@ ValidIsGranted ==
     \A j \in Jvms : Valid(j) => /\ store.lock.s = hold[j].s
                                 /\ hold[j].tok >= store.lock.tok
                                 /\ hold[j].tok <= store.lock.tok + Range - 1
+
+(* No section runs on the short lease of a pushed grant. *)
+LeaseIsFull == \A j \in Jvms : Valid(j) => store.lock.full
 
 (* Sections begin in the order of their tokens, and no two share one. *)
 TokensIncrease == history.ordered

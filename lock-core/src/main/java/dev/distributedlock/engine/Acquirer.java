@@ -282,11 +282,12 @@ final class Acquirer implements LockBatches.Factory {
 		if (outcome instanceof Rejected rejected) {
 			throw notAcquired(waiter, rejected.exception().get());
 		}
-		DefaultLockLease lease = ((Granted) outcome).lease();
-		if (deliver(lease, waiter.waited(this.time.nanos()))) {
-			return lease;
+		if (outcome instanceof Granted granted) {
+			if (deliver(granted.lease(), waiter.waited(this.time.nanos()))) {
+				return granted.lease();
+			}
+			granted.lease().drop();
 		}
-		lease.drop();
 		if (waiter.isTimeUp(this.time.nanos())) {
 			throw notAcquired(waiter, this.rejections.expired(request));
 		}

@@ -29,7 +29,6 @@ import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.StoreListener;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +44,11 @@ final class Bid implements AdmissionControl.Turn {
 	 *
 	 * Only the response to the latest attempt counts, because a lease is measured from
 	 * the moment at which its own attempt was sent.
+	 *
+	 * A grant from the store's queue is only an offer. It lasts for a few seconds, because
+	 * its waiter may have died, so no section starts on it. The next attempt confirms it for
+	 * the full lease. That attempt is sent as a renewal, which is cheaper for the stores, and
+	 * does not wait for admission while the lock is idle.
 	 */
 
 	private final LockFactory factory;
@@ -105,11 +109,8 @@ final class Bid implements AdmissionControl.Turn {
 
 	boolean denied;
 
-	/** The time at which the last denied attempt was sent. */
-	private long deniedAt;
-
-	/** The last token that the store had issued at the time of that denial. */
-	private long deniedToken;
+	/** The grant from the store's queue that has yet to be confirmed. */
+	private @Nullable Acquired offer;
 
 	@Nullable LockHolder holder;
 
@@ -186,8 +187,14 @@ final class Bid implements AdmissionControl.Turn {
 		return current.sentAt + (current.waiter.isInLine() ? StoreGateway.SILENCE : this.policy.timeout) - now;
 	}
 
-	/** Sends the next attempt as soon as it is admitted. */
+	/** Confirms an offer, or else sends the next attempt as soon as it is admitted. */
 	void ask(Waiter waiter, long now, Queue<Runnable> effects) {
+		Acquired offered = this.offer;
+		if (offered != null) {
+			Attempt next = attempt(waiter, now);
+			effects.add(() -> this.sender.confirm(next, offered));
+			return;
+		}
 		Kind kind = (this.lastFailure != null) ? Kind.RETRY : Kind.ATTEMPT;
 		Ticket ticket = new Ticket(kind, waiter.request().name(), this);
 		if (this.admission.enter(ticket, now, effects)) {
@@ -269,13 +276,11 @@ final class Bid implements AdmissionControl.Turn {
 			this.attempt = null;
 			this.lastFailure = failure;
 			if (result instanceof Acquired acquired) {
-				acquired(this.factory.newGrant(this, acquired, attempted.sentAt, this.command.lease().toNanos(), now),
-						now, effects);
+				this.offer = null;
+				acquired(this.factory.newGrant(this, acquired, attempted.sentAt, now), now, effects);
 			}
 			else if (result instanceof Denied denial) {
 				this.denied = true;
-				this.deniedAt = attempted.sentAt;
-				this.deniedToken = denial.lastToken();
 				this.holder = denial.holder();
 				retry(backoff().afterDenial(denial.holder()), now, effects);
 			}
@@ -312,13 +317,9 @@ final class Bid implements AdmissionControl.Turn {
 			this.dueAt = now;
 		}
 		else {
-			use(granted, caller, now, effects);
+			this.grant = granted;
+			this.lock.begin(caller, granted, this.denied ? Origin.QUEUE : Origin.STORE, now, effects);
 		}
-	}
-
-	private void use(Grant granted, Waiter caller, long now, Queue<Runnable> effects) {
-		this.grant = granted;
-		this.lock.begin(caller, granted, this.denied ? Origin.QUEUE : Origin.STORE, now, effects);
 	}
 
 	/**
@@ -352,8 +353,8 @@ final class Bid implements AdmissionControl.Turn {
 	}
 
 	/**
-	 * Processes a response that arrives after the grant message, or after the bid was
-	 * abandoned.
+	 * Processes a response that arrives after that of a later attempt, or after the bid
+	 * was abandoned.
 	 */
 	private void onLateResponse(@Nullable AcquireResult result, long now, Queue<Runnable> effects) {
 		Grant granted = this.grant;
@@ -368,25 +369,34 @@ final class Bid implements AdmissionControl.Turn {
 	}
 
 	/**
-	 * Processes a message that the store has granted the lock. The lease is measured from
-	 * the time in the message, or else from the last denial. If the message may be older
-	 * than that denial, or too little of the lease is left, another attempt is sent
-	 * instead.
+	 * Processes a message that the store has granted the lock from its queue. An attempt
+	 * in flight is not awaited, because its response may be lost.
 	 */
-	void onGrantMessage(StoreListener.Grant message, long now, Queue<Runnable> effects) {
-		Long since = message.since();
-		boolean later = this.denied && message.acquired().token() > this.deniedToken;
-		boolean proved = later || (since != null && (!this.denied || since - this.deniedAt > 0));
-		Grant granted = this.factory.newGrant(this, message.acquired(), (since != null) ? since : this.deniedAt,
-				message.lease().toNanos(), now);
-		Waiter caller = caller();
-		if (proved && !this.ended && caller != null && this.lock.releasing == null
-				&& granted.isEnoughFor(caller.call, now)) {
+	void onOffer(Acquired offered, long now) {
+		if (this.offer == null || offered.token() > this.offer.token()) {
+			this.offer = offered;
 			this.unanswered |= this.attempt != null;
-			use(granted, caller, now, effects);
+			this.attempt = null;
+			this.queued = null;
+			this.dueAt = now;
 		}
-		else {
-			wake(now);
+	}
+
+	/**
+	 * Processes the response that an offer has ended before its confirmation. The caller
+	 * continues with a new bid, because the store may still be removing that grant, and
+	 * would return it to another attempt of this owner.
+	 */
+	@SuppressWarnings("ReferenceEquality")
+	void onOfferEnded(Attempt attempted, long now, Queue<Runnable> effects) {
+		if (this.lock.pendingBid == this && attempted == this.attempt) {
+			this.attempt = null;
+			this.lock.pendingBid = null;
+			giveUp(now, effects);
+			// Such a caller has its own line, which is tied to this owner id.
+			if (this.creator.call.bypassesLocalQueue() && this.creator.isInLine()) {
+				this.lock.decide(this.creator, new WaitOutcome.Expired(), effects);
+			}
 		}
 	}
 

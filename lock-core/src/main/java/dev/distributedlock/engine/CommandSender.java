@@ -25,6 +25,7 @@ import dev.distributedlock.engine.LeaseRenewer.Renewal;
 import dev.distributedlock.engine.OutageTracker.Command;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreListener;
@@ -60,6 +61,21 @@ final class CommandSender {
 						bid.onResponse(attempt, result, failure, now, effects);
 					});
 				});
+	}
+
+	/** Extends a grant from the store's queue to the full lease. */
+	void confirm(Attempt attempt, Acquired offer) {
+		Bid bid = attempt.bid();
+		this.gateway.send(Command.ACQUIRE, this.gateway.deadline(attempt.sentAt(), attempt.waiter()),
+				(store) -> store.renew(bid.key(), bid.owner(), offer.token(), bid.command.lease()),
+				(held, failure) -> bid.lock.dispatch((now, effects) -> {
+					if (Boolean.FALSE.equals(held)) {
+						bid.onOfferEnded(attempt, now, effects);
+					}
+					else {
+						bid.onResponse(attempt, (held != null) ? offer : null, failure, now, effects);
+					}
+				}));
 	}
 
 	void release(Grant grant, Ticket ticket, long sentAt) {

@@ -171,8 +171,8 @@ final class Engine implements LockFactory {
 	}
 
 	@Override
-	public Grant newGrant(Bid bid, Acquired acquired, long sentAt, long lease, long now) {
-		return new Grant(bid, acquired, sentAt, lease, now, this.locks, this.admission, this.sender, this.gateway,
+	public Grant newGrant(Bid bid, Acquired acquired, long sentAt, long now) {
+		return new Grant(bid, acquired, sentAt, now, this.locks, this.admission, this.sender, this.gateway,
 				this.rejections);
 	}
 

@@ -76,7 +76,7 @@ final class Grant implements AdmissionControl.Turn, StoreGateway.Recipient {
 
 	private long nextToken;
 
-	Grant(Bid bid, Acquired acquired, long sentAt, long lease, long now, LockTable locks, AdmissionControl admission,
+	Grant(Bid bid, Acquired acquired, long sentAt, long now, LockTable locks, AdmissionControl admission,
 			CommandSender sender, StoreGateway gateway, Rejections rejections) {
 		this.locks = locks;
 		this.admission = admission;
@@ -86,8 +86,8 @@ final class Grant implements AdmissionControl.Turn, StoreGateway.Recipient {
 		this.bid = bid;
 		this.acquired = acquired;
 		this.grantedAt = now;
-		this.validUntil = end(sentAt, lease);
-		this.lease = lease;
+		this.lease = bid.command.lease().toNanos();
+		this.validUntil = end(sentAt, this.lease);
 		this.nextToken = acquired.token();
 	}
 
@@ -126,15 +126,16 @@ final class Grant implements AdmissionControl.Turn, StoreGateway.Recipient {
 		return this.validUntil - now <= 0;
 	}
 
+	/** Returns the time from which its current lease counts. */
+	long leaseStart() {
+		return this.validUntil - end(0, this.lease);
+	}
+
 	/**
-	 * Returns whether a grant from the store's queue has enough time left to start a
-	 * section.
+	 * Returns whether (almost) all of a lease is left, so that a method may start on it.
 	 */
-	boolean isEnoughFor(ResolvedRequest call, long now) {
-		// A full-length lease without renewal is never extended later.
-		boolean whole = !call.renewed() && this.lease >= call.firstLease().toNanos();
-		return this.validUntil - now > Math.max(whole ? this.lease / 10 * 9 : this.lease / 4,
-				call.holdAtLeast().toNanos());
+	boolean covers(long lease, long now) {
+		return this.validUntil - now >= lease / 10 * 9;
 	}
 
 	/** Records the lease of a renewal that is about to be sent. */

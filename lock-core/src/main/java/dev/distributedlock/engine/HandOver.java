@@ -37,25 +37,15 @@ record HandOver(int maxPasses, Duration maxTime, boolean asynchronous) {
 	/** Returns whether a grant may be handed over to a call. */
 	boolean allows(Grant grant, ResolvedRequest next, long now) {
 		// With a longer lease, others would wait too long if the next holder dies.
-		return goesOn(grant, now) && grant.maxLease() <= next.firstLease().toNanos()
-				&& grant.validUntil - now >= Math.max(enough(grant, next), next.holdAtLeast().toNanos());
+		long lease = next.firstLease().toNanos();
+		return goesOn(grant, now) && grant.lease == lease && grant.maxLease() == lease && grant.covers(lease, now)
+				&& grant.validUntil - now >= next.holdAtLeast().toNanos();
 	}
 
 	private boolean goesOn(Grant grant, long now) {
 		int passes = grant.acquired.contested() ? this.maxPasses - this.maxPasses / 4 : this.maxPasses;
 		return grant.passes < passes && grant.hasToken() && !grant.suspect
 				&& now - grant.grantedAt < TimedWaits.nanos(this.maxTime);
-	}
-
-	private static long enough(Grant grant, ResolvedRequest next) {
-		if (grant.lease < grant.maxLease()) {
-			// The grant comes from the store's queue, and has not been claimed yet.
-			return grant.lease / 2;
-		}
-		// A renewed lease soon reaches its full length, but one without renewal must have
-		// (almost) all of it from the start.
-		long lease = next.leaseTime().toNanos();
-		return next.renewed() ? lease / 2 : lease / 10 * 9;
 	}
 
 }

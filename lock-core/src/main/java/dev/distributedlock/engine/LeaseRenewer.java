@@ -36,14 +36,7 @@ final class LeaseRenewer {
 	 * lease earlier to join a batch. It is retried every sixth of the lease until there
 	 * is a response. Renewals do not wait for each other, and their responses may arrive
 	 * in any order.
-	 *
-	 * A grant from the store's queue lasts only a few seconds. A renewal claims the full
-	 * lease if the grant is still in use after 25 ms, which most grants are not.
 	 */
-
-	private static final long CLAIM_DELAY = TimeUnit.MILLISECONDS.toNanos(25);
-
-	private static final long CLAIM_RETRY = TimeUnit.MILLISECONDS.toNanos(100);
 
 	private static final long MIN_LEASE = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -56,8 +49,6 @@ final class LeaseRenewer {
 	private final Grant grant;
 
 	private final ResolvedRequest call;
-
-	private final long firstLease;
 
 	// Nested calls may raise these options.
 
@@ -73,11 +64,10 @@ final class LeaseRenewer {
 		this.section = section;
 		this.grant = grant;
 		this.call = call;
-		this.firstLease = call.firstLease().toNanos();
 		this.leaseTime = call.leaseTime().toNanos();
 		this.renewed = call.renewed();
 		this.maxHold = call.maxHold().toNanos();
-		plan(now, now);
+		plan(grant.leaseStart(), now);
 	}
 
 	/**
@@ -96,7 +86,7 @@ final class LeaseRenewer {
 			this.leaseTime = Math.max(this.leaseTime, nested.leaseTime().toNanos());
 			this.grant.requested(this.leaseTime);
 			if (!before && renews(now) && this.section.lock.section == this.section) {
-				plan(now, now);
+				plan(this.grant.leaseStart(), now);
 			}
 		}
 		// The minimum hold time cannot wait for a renewal: the holder may die before it.
@@ -119,17 +109,13 @@ final class LeaseRenewer {
 		return this.renewed && allowed(now) - this.section.remaining(now) > covered() / 24;
 	}
 
-	private boolean isUnclaimed() {
-		return this.grant.lease < this.firstLease;
-	}
-
 	/** Returns the maximum hold time if reaching it has stopped the renewals. */
 	@Nullable Duration reachedMaxHold(long now) {
 		return (this.renewed && !renews(now)) ? Duration.ofNanos(this.maxHold) : null;
 	}
 
 	private void plan(long confirmedAt, long now) {
-		planAt(isUnclaimed() ? now + CLAIM_DELAY : confirmedAt + covered() / 3, now);
+		planAt(confirmedAt + covered() / 3, now);
 	}
 
 	/** Schedules the next renewal, or else the lease expiry. */
@@ -138,7 +124,7 @@ final class LeaseRenewer {
 		// A renewal must leave time for another one, in case it fails.
 		long gap = Math.max(MIN_GAP, Math.min(MAX_GAP, covered() / 50));
 		long latest = Math.max(left / 2, Math.min(left, gap));
-		this.grant.dueAt = now + ((isUnclaimed() || renews(now)) ? Math.min(regular - now, latest) : left);
+		this.grant.dueAt = now + (renews(now) ? Math.min(Math.max(0, regular - now), latest) : left);
 	}
 
 	/** Returns whether no renewal is due, or nearly due, within the given time. */
@@ -151,19 +137,18 @@ final class LeaseRenewer {
 	 * @param early whether to include a renewal that is nearly due
 	 */
 	void collect(List<Renewal> renewals, boolean early, long now, Queue<Runnable> effects) {
-		boolean claims = isUnclaimed();
-		if (this.grant.dueAt - now > ((early && !claims) ? covered() / 24 : 0) || this.grant.isExpired(now)) {
+		if (this.grant.dueAt - now > (early ? covered() / 24 : 0) || this.grant.isExpired(now)) {
 			return;
 		}
-		if ((!claims && !renews(now)) || !isAttended(now, effects)) {
+		if (!renews(now) || !isAttended(now, effects)) {
 			this.grant.dueAt = this.grant.validUntil;
 			return;
 		}
-		long wanted = claims ? this.firstLease : Math.min(this.leaseTime, allowed(now));
+		long wanted = Math.min(this.leaseTime, allowed(now));
 		long lease = Math.max(wanted, Math.max(MIN_LEASE, this.section.keptUntil - now));
 		this.grant.requested(lease);
-		renewals.add(new Renewal(this.grant, lease, now, this.grant.validUntil, claims));
-		planAt(now + (claims ? CLAIM_RETRY : this.leaseTime / 6), now);
+		renewals.add(new Renewal(this.grant, lease, now, this.grant.validUntil));
+		planAt(now + this.leaseTime / 6, now);
 	}
 
 	/** Returns whether there is a caller that will close the section. */
@@ -184,9 +169,7 @@ final class LeaseRenewer {
 		if (again) {
 			log(() -> LockMessages.renewedAgain(this.section), effects);
 		}
-		if (!renewal.claim) {
-			this.section.publish((listener) -> listener.renewed(this.section.first), effects);
-		}
+		this.section.publish((listener) -> listener.renewed(this.section.first), effects);
 		plan(renewal.sentAt, now);
 	}
 
@@ -207,9 +190,8 @@ final class LeaseRenewer {
 	 * @param lease the lease to request
 	 * @param sentAt the clock reading before it is sent
 	 * @param validUntil the time at which the grant expires without it
-	 * @param claim whether it claims a grant from the store's queue
 	 */
-	record Renewal(Grant grant, long lease, long sentAt, long validUntil, boolean claim) {
+	record Renewal(Grant grant, long lease, long sentAt, long validUntil) {
 
 		RenewCommand command() {
 			Bid bid = this.grant.bid;
@@ -235,7 +217,7 @@ final class LeaseRenewer {
 				this.grant.confirmed(this.sentAt, this.lease, now);
 				user.renewer.confirmed(this, suspect && !this.grant.suspect, now, effects);
 			}
-			else if (!this.claim) {
+			else {
 				user.renewer.failed(failure, now, effects);
 				this.grant.suspect = true;
 			}

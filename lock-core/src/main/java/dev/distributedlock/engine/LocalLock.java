@@ -335,7 +335,7 @@ final class LocalLock {
 	void onGrantMessage(StoreListener.Grant message, long now, Queue<Runnable> effects) {
 		String owner = message.owner();
 		if (this.pendingBid != null && this.pendingBid.owner().equals(owner)) {
-			this.pendingBid.onGrantMessage(message, now, effects);
+			this.pendingBid.onOffer(message.acquired(), now);
 		}
 		else if (!isHeldBy(owner) && (this.releasing == null || !this.releasing.owner().equals(owner))) {
 			this.pendingReleases.add(message, now, effects);

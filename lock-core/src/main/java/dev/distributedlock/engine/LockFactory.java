@@ -33,7 +33,7 @@ interface LockFactory {
 
 	Bid newBid(LocalLock lock, Waiter creator, long now);
 
-	Grant newGrant(Bid bid, Acquired acquired, long sentAt, long lease, long now);
+	Grant newGrant(Bid bid, Acquired acquired, long sentAt, long now);
 
 	CriticalSection newSection(LocalLock lock, Grant grant, Waiter waiter, Origin origin, long now);
 

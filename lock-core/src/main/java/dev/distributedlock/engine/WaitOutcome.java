@@ -32,6 +32,10 @@ sealed interface WaitOutcome {
 	record Granted(DefaultLockLease lease) implements WaitOutcome {
 	}
 
+	/** The grant ended before it was confirmed, so the caller starts again. */
+	record Expired() implements WaitOutcome {
+	}
+
 	/**
 	 * Not granted. The throwing thread creates the exception, so that the stack trace
 	 * shows the caller and not a thread of the client library.

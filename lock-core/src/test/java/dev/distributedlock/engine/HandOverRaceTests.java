@@ -43,7 +43,7 @@ class HandOverRaceTests extends QueueOfRegistries {
 		Registries.granted(ahead).close();
 		LockLease lease = Registries.granted(behind);
 		this.time.advance(Duration.ofMillis(26));
-		assertThat(this.line.count(Operation.RENEW)).as("claims").isOne();
+		assertThat(this.line.count(Operation.RENEW)).as("confirmations").isOne();
 		this.time.advance(Duration.ofSeconds(20));
 		assertThat(lease.isValid()).isTrue();
 		lease.close();

@@ -311,13 +311,38 @@ class HandOverTests {
 		LockLease first = acquire(ORDER);
 		CompletableFuture<LockLease> waiter = waiters(1).get(0);
 		this.line.next(Operation.RENEW, Fault.REQUEST_HELD_BACK);
-		this.time.advance(Duration.ofSeconds(10));
+		// The retry succeeds, so that enough of the lease is left for a hand-over.
+		this.time.advance(Duration.ofSeconds(15));
 		first.close();
 		LockLease second = Registries.granted(waiter);
 		this.store.clear();
 		this.line.deliver();
 		assertThat(second.isValid()).isFalse();
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(second::close);
+	}
+
+	@Test
+	void receiverWithALongerLeaseStartsWithAllOfIt() {
+		LockLease first = acquire(ORDER.leaseTime(Duration.ofSeconds(20)));
+		CompletableFuture<LockLease> waiter = waiters(1).get(0);
+		first.close();
+		try (LockLease second = Registries.granted(waiter)) {
+			assertThat(second.remaining()).isGreaterThan(LEASE.minusSeconds(1));
+		}
+	}
+
+	@Test
+	void handOverDoesNotPostponeTheRenewal() {
+		this.registry.close();
+		this.registry = registry(32, Duration.ofMinutes(1));
+		LockLease first = acquire(ORDER);
+		CompletableFuture<LockLease> waiter = waiters(1).get(0);
+		this.time.advance(Duration.ofSeconds(2));
+		first.close();
+		try (LockLease second = Registries.granted(waiter)) {
+			this.time.advance(Duration.ofSeconds(9));
+			assertThat(second.remaining()).isGreaterThan(LEASE.minusSeconds(2));
+		}
 	}
 
 	@Test

@@ -81,7 +81,7 @@ class LostGrantTests {
 	}
 
 	private void renewalIsRefused(UnaryOperator<LockRequest> kind) {
-		LockLease stale = granted(kind, 26);
+		LockLease stale = granted(kind);
 		loseAndLockAnew(kind);
 		this.time.advance(Duration.ofSeconds(11));
 		assertThat(stale.isValid()).isFalse();
@@ -101,18 +101,23 @@ class LostGrantTests {
 	}
 
 	@Test
-	void claimIsRefused() {
-		LockLease stale = granted((request) -> request, 0);
+	void confirmationIsRefused() {
+		LockLease before = Registries.granted(acquire(this.there, ALONE));
+		CompletableFuture<LockLease> waiter = acquire(this.here, ALONE);
+		this.line.next(Operation.ACQUIRE, Fault.REQUEST_LATE);
+		this.time.advance(Duration.ofMillis(1001));
+		this.line.next(Operation.RENEW, Fault.REQUEST_HELD_BACK);
+		before.close();
 		loseAndLockAnew((request) -> request);
-		this.time.advance(Duration.ofMillis(26));
-		assertThat(stale.isValid()).isFalse();
-		assertThat(this.losses).containsExactly(Reason.NOT_HELD);
-		assertThatExceptionOfType(LockLostException.class).isThrownBy(stale::close);
+		try (LockLease lease = Registries.granted(waiter)) {
+			assertThat(lease.token()).isEqualTo(this.here.findHolder(ALONE.key()).orElseThrow().token());
+		}
+		assertThat(this.losses).isEmpty();
 	}
 
 	@Test
 	void extensionIsRejected() {
-		LockLease stale = granted((request) -> request, 26);
+		LockLease stale = granted((request) -> request);
 		loseAndLockAnew((request) -> request);
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> stale.extend(Duration.ofMinutes(1)));
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(stale::close);
@@ -120,7 +125,7 @@ class LostGrantTests {
 
 	@Test
 	void releaseReportsTheLossAndFreesTheLock() {
-		LockLease stale = granted((request) -> request, 26);
+		LockLease stale = granted((request) -> request);
 		loseAndLockAnew((request) -> request);
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(stale::close);
 		this.time.advance(Duration.ofSeconds(1));
@@ -129,7 +134,7 @@ class LostGrantTests {
 
 	@Test
 	void exchangeReportsTheLossAndTheNextCallerGetsTheLock() {
-		LockLease stale = granted((request) -> request, 26);
+		LockLease stale = granted((request) -> request);
 		CompletableFuture<LockLease> next = acquire(this.here, ALONE);
 		loseAndLockAnew((request) -> request);
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(stale::close);
@@ -141,7 +146,7 @@ class LostGrantTests {
 	/**
 	 * Returns a grant that was announced by a message while an attempt was in progress.
 	 */
-	private LockLease granted(UnaryOperator<LockRequest> kind, long later) {
+	private LockLease granted(UnaryOperator<LockRequest> kind) {
 		CompletableFuture<LockLease> before = acquire(this.there, ALONE);
 		assertThat(before).succeedsWithin(PATIENCE);
 		CompletableFuture<LockLease> waiter = acquire(this.here, kind.apply(ALONE));
@@ -149,7 +154,6 @@ class LostGrantTests {
 		this.time.advance(Duration.ofMillis(1001));
 		before.join().close();
 		assertThat(waiter).succeedsWithin(PATIENCE);
-		this.time.advance(Duration.ofMillis(later));
 		assertThat(waiter.join().isValid()).isTrue();
 		return waiter.join();
 	}

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
+import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
@@ -27,7 +28,11 @@ import dev.distributedlock.engine.FaultyStore.Operation;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.StoreListener.Grant;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -42,54 +47,79 @@ class QueuedAcquisitionTests extends QueueOfRegistries {
 	}
 
 	@Test
-	void grantFromTheQueueNeedsNoAttempt() {
+	void grantFromTheQueueIsConfirmedWithOneRenewalBeforeTheCallerGetsIt() {
 		LockLease first = Registries.granted(acquire(this.here));
 		CompletableFuture<LockLease> waiter = acquire(this.there);
-		long commands = this.line.log().size();
+		int commands = this.line.log().size();
+		this.line.next(Operation.RENEW, Fault.REPLY_HELD_BACK);
 		first.close();
+		assertThat(this.there.waiting()).hasSize(1);
+		this.time.advance(Duration.ofSeconds(1));
+		this.line.deliver();
 		LockLease second = Registries.granted(waiter);
-		assertThat(second.isValid()).isTrue();
 		assertThat(second.token()).isGreaterThan(first.token());
-		assertThat(this.line.log()).as("the release").hasSize((int) commands + 1);
-		second.close();
-	}
-
-	@Test
-	void grantIsClaimedForTheFullLeaseIfItIsNotReleasedImmediately() {
-		LockLease first = Registries.granted(acquire(this.here));
-		CompletableFuture<LockLease> waiter = acquire(this.there);
-		first.close();
-		LockLease second = Registries.granted(waiter);
-		assertThat(second.remaining()).isLessThan(Duration.ofSeconds(4));
-		this.time.advance(Duration.ofMillis(26));
-		assertThat(second.remaining()).isGreaterThan(Duration.ofSeconds(29));
+		assertThat(second.remaining()).as("counted from the sending")
+			.isBetween(Duration.ofSeconds(28), Duration.ofSeconds(29));
 		this.time.advance(Duration.ofSeconds(25));
-		assertThat(second.isValid()).isTrue();
+		assertThat(this.line.log().stream().skip(commands)).containsExactly("RELEASE", "RENEW");
 		second.close();
-		assertThat(this.line.count(Operation.RENEW)).isOne();
 	}
 
 	@Test
-	void claimIsRetriedUntilTheStoreResponds() {
+	void confirmationIsRetriedUntilTheStoreResponds() {
 		LockLease first = Registries.granted(acquire(this.here));
 		CompletableFuture<LockLease> waiter = acquire(this.there);
-		first.close();
 		this.line.next(Operation.RENEW, Fault.REQUEST_LOST, Fault.REPLY_LOST);
+		first.close();
+		assertThat(this.there.waiting()).hasSize(1);
 		this.time.advance(Duration.ofMillis(400));
 		assertThat(Registries.granted(waiter).remaining()).isGreaterThan(Duration.ofSeconds(29));
 		Registries.granted(waiter).close();
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void callerWaitsAgainIfItsGrantEndsBeforeTheConfirmation(boolean fair) {
+		LockLease first = Registries.granted(acquire(this.here));
+		CompletableFuture<LockLease> waiter = this.there.acquireAsync(ORDER.fair(fair)).toCompletableFuture();
+		this.line.next(Operation.RENEW, Fault.REQUEST_HELD_BACK);
+		first.close();
+		this.time.advance(Duration.ofSeconds(4));
+		LockLease other = Registries.granted(acquire(this.here));
+		this.line.deliver();
+		Awaitility.await("a holder and a waiter").until(() -> this.store.size() == 2);
+		other.close();
+		assertThat(Registries.granted(waiter).token()).isGreaterThan(other.token());
+		Registries.granted(waiter).close();
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void callerWhoseWaitEndsDuringTheConfirmationLeavesNothingLocked(Fault fault) {
+		LockLease first = Registries.granted(acquire(this.here));
+		CompletableFuture<LockLease> waiter = this.there.acquireAsync(ORDER.waitTime(Duration.ofMillis(100)))
+			.toCompletableFuture();
+		this.line.always(Operation.RENEW, fault);
+		first.close();
+		this.time.advance(Duration.ofMillis(101));
+		assertThat(waiter).failsWithin(PATIENCE)
+			.withThrowableThat()
+			.withCauseInstanceOf(DistributedLockException.class);
+		this.line.deliver();
+		assertThat(this.store.size()).isZero();
+	}
+
 	@Test
-	void grantThatCannotBeClaimedIsLost() {
+	void nextCallerInheritsAConfirmation() {
 		LockLease first = Registries.granted(acquire(this.here));
 		CompletableFuture<LockLease> waiter = acquire(this.there);
+		CompletableFuture<LockLease> next = acquire(this.there);
+		this.line.next(Operation.RENEW, Fault.REPLY_HELD_BACK);
 		first.close();
-		LockLease second = Registries.granted(waiter);
-		this.store.clear();
-		this.time.advance(Duration.ofMillis(26));
-		assertThat(second.isValid()).isFalse();
-		assertThatExceptionOfType(LockLostException.class).isThrownBy(second::close);
+		waiter.cancel(false);
+		this.line.deliver();
+		assertThat(Registries.granted(next).remaining()).isGreaterThan(Duration.ofSeconds(29));
+		Registries.granted(next).close();
 	}
 
 	@Test
@@ -109,7 +139,7 @@ class QueuedAcquisitionTests extends QueueOfRegistries {
 	}
 
 	@Test
-	void claimCountsForTheReceiverOfAHandOver() {
+	void confirmationCountsForTheReceiverOfAHandOver() {
 		LockLease first = Registries.granted(acquire(this.here));
 		CompletableFuture<LockLease> ahead = acquire(this.there);
 		CompletableFuture<LockLease> behind = acquire(this.there);
@@ -132,13 +162,13 @@ class QueuedAcquisitionTests extends QueueOfRegistries {
 		first.close();
 		assertThat(waiter).isNotDone();
 		this.time.advance(Duration.ofSeconds(1));
-		assertThat(Registries.granted(waiter).remaining()).as("an attempt claims")
+		assertThat(Registries.granted(waiter).remaining()).as("an attempt confirms it")
 			.isGreaterThan(Duration.ofSeconds(28));
 		Registries.granted(waiter).close();
 	}
 
 	@Test
-	void messageOlderThanTheLastDenialIsNotTrusted() {
+	void messageOfAGrantThatHasEndedIsNotTrusted() {
 		LockLease first = Registries.granted(acquire(this.here));
 		CompletableFuture<LockLease> waiter = acquire(this.there);
 		this.line.holdSignalsBack();
@@ -160,7 +190,7 @@ class QueuedAcquisitionTests extends QueueOfRegistries {
 	}
 
 	@Test
-	void messageThatComesTooLateToBeOfUseIsConfirmedFirst() {
+	void lateMessageCostsNothingOfTheLease() {
 		LockLease first = Registries.granted(acquire(this.here));
 		CompletableFuture<LockLease> waiter = acquire(this.there);
 		this.line.holdSignalsBack();
@@ -255,7 +285,7 @@ class QueuedAcquisitionTests extends QueueOfRegistries {
 	}
 
 	@Test
-	void strictOrderCostsOneCommandForEachChangeOfHolder() {
+	void strictOrderCostsOneCommandForEachReleaseAndOneForEachGrantFromTheQueue() {
 		LockLease before = Registries.granted(acquire(this.here));
 		CompletableFuture<LockLease> subscribes = acquire(this.strict);
 		before.close();
@@ -268,7 +298,7 @@ class QueuedAcquisitionTests extends QueueOfRegistries {
 		Registries.granted(waiters.get(1)).close();
 		Registries.granted(waiters.get(0)).close();
 		Registries.granted(waiters.get(2)).close();
-		assertThat(this.line.log()).hasSize((int) commands + 4);
+		assertThat(this.line.log()).hasSize((int) commands + 4 + 2);
 	}
 
 	@Test

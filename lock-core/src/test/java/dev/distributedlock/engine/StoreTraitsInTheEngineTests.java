@@ -30,10 +30,8 @@ import dev.distributedlock.engine.FaultyStore.Fault;
 import dev.distributedlock.engine.FaultyStore.Operation;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.DelegatingLockStore;
 import dev.distributedlock.store.StoreFeature;
-import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Test;
@@ -169,28 +167,6 @@ class StoreTraitsInTheEngineTests {
 		this.time.advance(Duration.ofSeconds(2));
 		waiter.join().close();
 		assertThat(this.store.count("exchange")).isZero();
-	}
-
-	@Test
-	void leaseOfAPushedGrantCountsFromItsTimestamp() {
-		this.store.traits(StoreTraits.of(StoreFeature.QUEUE));
-		DefaultLockRegistry registry = registry();
-		stranger("stranger");
-		CompletableFuture<LockLease> waiter = registry.acquireAsync(ORDER).toCompletableFuture();
-		this.time.advance(Duration.ofMillis(400));
-		List<StoreListener> listeners = List.copyOf(this.store.listeners());
-		String owner = owner();
-		// The in-memory store sends no timestamp with its grants.
-		StoreListener.Grant grant = new StoreListener.Grant(ORDER.key(), owner,
-				new Acquired(Long.MAX_VALUE / 2, Long.MAX_VALUE / 2), Duration.ofSeconds(20), this.time.nanos());
-		listeners.forEach((listener) -> listener.granted(grant));
-		LockLease lease = waiter.join();
-		assertThat(lease.remaining()).isGreaterThan(Duration.ofMillis(19_700));
-		this.memory.release(ORDER.key(), "stranger");
-		assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> {
-			this.time.advance(Duration.ofSeconds(10));
-			lease.close();
-		});
 	}
 
 	@Test

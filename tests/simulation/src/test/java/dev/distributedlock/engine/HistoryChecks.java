@@ -94,6 +94,10 @@ final class HistoryChecks {
 		this.calmSince = this.time.now();
 	}
 
+	boolean allowsFaults() {
+		return this.time.now() < this.calmSince;
+	}
+
 	int sections() {
 		return this.sections;
 	}
@@ -159,10 +163,34 @@ final class HistoryChecks {
 
 	void left(OpenSection closing) {
 		this.open.remove(closing);
+		checkLoss(closing);
 		CriticalSection section = closing.section();
 		if (closing.believes()) {
 			long until = Math.min(section.keptUntil, section.grant.validUntil);
 			this.kept.put(closing, closing.node().clusterTime(until) - 2 * MS);
+		}
+	}
+
+	/**
+	 * Takes the user's view: a running holder loses its lock only to a fault that has
+	 * lasted long enough for the lease that it configured, whatever the engine was
+	 * granted.
+	 */
+	private void checkLoss(OpenSection section) {
+		if (!section.markLost() || section.isForgotten(this.store.lastFault())) {
+			return;
+		}
+		SimulatedNode node = section.node();
+		long lease = section.configuredLease();
+		long lostAt = Math.min(this.time.now(), node.clusterTime(section.section().grant.validUntil));
+		// A renewed lease survives about two thirds of its length. A fixed one starts
+		// with at
+		// least nine tenths, unless a fault has delayed the start.
+		long promised = section.isRenewed() ? lease * 6 / 10 : lease * 89 / 100;
+		long used = section.isRenewed() ? node.disturbances.spanWithin(lostAt - lease, lostAt)
+				: node.disturbances.spanWithin(lostAt - lease, section.since()) + lostAt - section.since();
+		if (used < promised - 3 * VirtualTime.MAX_ROUND_TRIP) {
+			overdue("lost after only " + used / MS + " ms: " + section);
 		}
 	}
 
@@ -219,6 +247,7 @@ final class HistoryChecks {
 				}
 			}
 			for (OpenSection section : this.open) {
+				checkLoss(section);
 				if (section.believes() && !section.isForgotten(this.store.lastFault())
 						&& !this.store.holds(section.key(), section.owner()) && section.report()) {
 					violation("believes in what the store has not: " + section);

@@ -15,6 +15,8 @@
  */
 package dev.distributedlock.engine;
 
+import java.util.Objects;
+
 import dev.distributedlock.LockKey;
 
 /**
@@ -31,6 +33,8 @@ final class OpenSection {
 	private final long since;
 
 	private boolean reported;
+
+	private boolean lost;
 
 	OpenSection(SimulatedNode node, DefaultLockLease lease, long since) {
 		this.node = node;
@@ -61,6 +65,27 @@ final class OpenSection {
 
 	int maxHolders() {
 		return section().request().maxHolders();
+	}
+
+	/** Returns the time at which its method began. */
+	long since() {
+		return this.since;
+	}
+
+	/** Returns the lease that its caller asked for, in nanoseconds. */
+	long configuredLease() {
+		return Objects.requireNonNull(section().request().options().leaseTime()).toNanos();
+	}
+
+	boolean isRenewed() {
+		return !Boolean.FALSE.equals(section().request().options().renew());
+	}
+
+	/** Returns {@code true} once, when its running holder no longer has the lock. */
+	boolean markLost() {
+		boolean first = !this.lost && isOfThisLife() && !believes();
+		this.lost |= first;
+		return first;
 	}
 
 	boolean isOfThisLife() {

@@ -149,6 +149,10 @@ final class SimulatedLine implements LockStore {
 		boolean twice = isLost();
 		long there = transit();
 		long back = this.time.delay(this.node.lossy());
+		if (requestLost || replyLost || there + back > VirtualTime.MAX_ROUND_TRIP) {
+			this.node.disturbances.add(this.time.now(),
+					this.time.now() + ((requestLost || replyLost) ? TIMEOUT : there + back));
+		}
 		if (!requestLost) {
 			this.time.after(there, () -> {
 				T result = command.get();

@@ -60,6 +60,8 @@ final class SimulatedNode implements Timeline {
 	/** The speed of its clock. */
 	private final double rate;
 
+	final Disturbances disturbances = new Disturbances();
+
 	private int life;
 
 	private int maxPasses;
@@ -169,6 +171,7 @@ final class SimulatedNode implements Timeline {
 	void pause(long nanos) {
 		this.pausedUntil = Math.max(this.pausedUntil, this.time.now() + nanos);
 		this.everPaused = true;
+		this.disturbances.add(this.time.now(), this.pausedUntil);
 	}
 
 	/** Kills the process and starts another one. */
@@ -349,6 +352,10 @@ final class SimulatedNode implements Timeline {
 			after(this.hold, () -> leave(open));
 			if (this.random.nextInt(8) == 0) {
 				nest(lease);
+			}
+			// Faults at random times rarely hit the first moments of a section.
+			if (SimulatedNode.this.checks.allowsFaults() && this.random.nextInt(60) == 0) {
+				pause(this.random.nextLong(open.configuredLease() * 2 / 3));
 			}
 		}
 

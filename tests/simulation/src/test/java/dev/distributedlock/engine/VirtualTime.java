@@ -29,6 +29,9 @@ final class VirtualTime {
 
 	static final long MS = 1_000_000;
 
+	/** The longest round trip on a healthy connection. */
+	static final long MAX_ROUND_TRIP = 5 * MS;
+
 	final Random random;
 
 	private final PriorityQueue<Task> tasks = new PriorityQueue<>(

@@ -43,6 +43,7 @@ class LockProtocolBugsTests {
 			exchange-forgets    | Line   | OrphanEndsSoon
 			release-any-owner   | Delays | ValidIsGranted
 			late-denial-ignored | Delays | NobodyQueuesForNobody
+			grant-unconfirmed   | Delays | LeaseIsFull
 			no-fence            | Fence  | FencedOrder
 			""")
 	void missingConditionIsFound(String bug, String configuration, String property) throws Exception {

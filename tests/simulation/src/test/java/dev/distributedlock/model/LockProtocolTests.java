@@ -40,20 +40,20 @@ class LockProtocolTests {
 
 	@Test
 	void guardedWritesKeepTheirPromises() throws Exception {
-		check("Fence", 57_000);
+		check("Fence", 28_000);
 	}
 
 	@ParameterizedTest
 	@Tag("proof")
-	@CsvSource({ "Local, 47000", "Line, 70000" })
+	@CsvSource({ "Local, 22000", "Line, 61000" })
 	void protocolKeepsItsPromises(String configuration, long leastStates) throws Exception {
 		check(configuration, leastStates);
 	}
 
 	@ParameterizedTest
 	@Tag("proof")
-	@CsvSource({ "Delays, 127000", "Renewals, 105000", "LineRenewals, 343000", "LocalRenewals, 707000",
-			"Faults, 250000", "Small, 1135000", "Liveness, 9800", "LivenessLocal, 47000" })
+	@CsvSource({ "Delays, 111000", "Renewals, 43000", "LineRenewals, 221000", "LocalRenewals, 185000", "Faults, 124000",
+			"Small, 386000", "Liveness, 6200", "LivenessLocal, 22000" })
 	void protocolKeepsItsPromisesInLargerWorlds(String configuration, long leastStates) throws Exception {
 		check(configuration, leastStates);
 	}
