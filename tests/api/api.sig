@@ -680,7 +680,7 @@ public abstract class dev.distributedlock.store.CommandDeadline {
 public class dev.distributedlock.store.DelegatingLockStore implements dev.distributedlock.store.LockStore {
   protected dev.distributedlock.store.DelegatingLockStore(dev.distributedlock.store.LockStore);
   protected final dev.distributedlock.store.LockStore delegate();
-  public dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener, dev.distributedlock.Ticker);
+  public dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener);
   public dev.distributedlock.store.StoreSleep sleepState();
   public dev.distributedlock.store.StoreTraits traits();
   public java.lang.String name();
@@ -704,7 +704,7 @@ public interface dev.distributedlock.store.LockStore extends java.lang.AutoClose
   public abstract java.util.concurrent.CompletionStage<java.lang.Boolean> release(dev.distributedlock.LockKey, java.lang.String, long);
   public abstract java.util.concurrent.CompletionStage<java.lang.Boolean> renew(dev.distributedlock.LockKey, java.lang.String, long, java.time.Duration);
   public default dev.distributedlock.store.LockStore withKeyPrefix(java.lang.String);
-  public default dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener, dev.distributedlock.Ticker);
+  public default dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener);
   public default dev.distributedlock.store.StoreSleep sleepState();
   public default dev.distributedlock.store.StoreTraits traits();
   public default java.util.List<java.util.concurrent.CompletionStage<java.lang.Boolean>> renewAll(java.util.List<dev.distributedlock.store.RenewCommand>);
@@ -773,11 +773,9 @@ public final class dev.distributedlock.store.StoreListener$Grant extends java.la
   public dev.distributedlock.LockKey key();
   public dev.distributedlock.store.AcquireResult$Acquired acquired();
   public dev.distributedlock.store.StoreListener$Grant(dev.distributedlock.LockKey, java.lang.String, dev.distributedlock.store.AcquireResult$Acquired, java.time.Duration);
-  public dev.distributedlock.store.StoreListener$Grant(dev.distributedlock.LockKey, java.lang.String, dev.distributedlock.store.AcquireResult$Acquired, java.time.Duration, java.lang.Long);
   public final boolean equals(java.lang.Object);
   public final int hashCode();
   public final java.lang.String toString();
-  public java.lang.Long since();
   public java.lang.String owner();
   public java.time.Duration lease();
 }
@@ -891,7 +889,7 @@ public final class dev.distributedlock.store.etcd.EtcdLockStoreOptions extends j
 }
 
 public final class dev.distributedlock.store.jdbc.JdbcLockStore implements dev.distributedlock.store.LockStore {
-  public dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener, dev.distributedlock.Ticker);
+  public dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener);
   public dev.distributedlock.store.StoreSleep sleepState();
   public dev.distributedlock.store.StoreTraits traits();
   public dev.distributedlock.store.jdbc.JdbcLockStore(javax.sql.DataSource);
@@ -985,7 +983,7 @@ public final class dev.distributedlock.store.kubernetes.KubernetesLockStoreOptio
 
 public class dev.distributedlock.store.log.LogLockStore implements dev.distributedlock.store.LockStore {
   public dev.distributedlock.store.log.LogLockStore(java.lang.String, dev.distributedlock.store.log.ReplicatedLog, java.time.Duration);
-  public final dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener, dev.distributedlock.Ticker);
+  public final dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener);
   public final dev.distributedlock.store.StoreTraits traits();
   public final java.lang.String name();
   public final java.util.List<java.util.concurrent.CompletionStage<java.lang.Boolean>> renewAll(java.util.List<dev.distributedlock.store.RenewCommand>);
@@ -1004,7 +1002,7 @@ public class dev.distributedlock.store.log.LogLockStore implements dev.distribut
 
 public final class dev.distributedlock.store.memory.InMemoryLockStore implements dev.distributedlock.store.LockStore {
   public dev.distributedlock.store.LockStore withKeyPrefix(java.lang.String);
-  public dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener, dev.distributedlock.Ticker);
+  public dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener);
   public dev.distributedlock.store.StoreTraits traits();
   public dev.distributedlock.store.memory.InMemoryLockStore();
   public dev.distributedlock.store.memory.InMemoryLockStore(dev.distributedlock.Ticker);
@@ -1097,7 +1095,7 @@ public final class dev.distributedlock.store.raft.RaftLockStoreOptions$Tls exten
 public class dev.distributedlock.store.record.RecordLockStore implements dev.distributedlock.store.LockStore {
   public dev.distributedlock.store.record.RecordLockStore(java.lang.String, dev.distributedlock.store.record.RecordStore);
   public dev.distributedlock.store.record.RecordLockStore(java.lang.String, dev.distributedlock.store.record.RecordStore, dev.distributedlock.store.StoreTraits$Builder, long);
-  public final dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener, dev.distributedlock.Ticker);
+  public final dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener);
   public final dev.distributedlock.store.StoreTraits traits();
   public final java.lang.String name();
   public final java.util.List<java.util.concurrent.CompletionStage<java.lang.Boolean>> renewAll(java.util.List<dev.distributedlock.store.RenewCommand>);
@@ -1274,7 +1272,7 @@ public final class dev.distributedlock.store.redis.RecoveryOutcome extends java.
 }
 
 public abstract class dev.distributedlock.store.redis.RedisLockStore implements dev.distributedlock.store.LockStore {
-  public dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener, dev.distributedlock.Ticker);
+  public dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener);
   public dev.distributedlock.store.StoreTraits traits();
   public java.lang.String name();
   public java.util.List<java.util.concurrent.CompletionStage<java.lang.Boolean>> renewAll(java.util.List<dev.distributedlock.store.RenewCommand>);
@@ -1495,7 +1493,6 @@ public interface dev.distributedlock.store.tck.WaitQueueContract extends dev.dis
   public default void grantIsClaimedByARenewal();
   public default void granteeThatHasDiedDoesNotHoldUpTheOthersForItsLease();
   public default void grantsComeInTheOrderOfTheFirstAttempts();
-  public default void momentFromWhichALeaseCountsIsAReadingOfTheSubscribersTicker();
   public default void nobodyOvertakesTheQueueWhenALeaseHasEnded();
   public default void nothingIsSentForALockThatNobodyWaitsFor();
   public default void releaseGrantsToTheWaiterAndNotifiesIt();

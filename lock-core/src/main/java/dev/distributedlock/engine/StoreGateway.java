@@ -265,7 +265,7 @@ final class StoreGateway {
 			this.subscribed = true;
 		}
 		try {
-			LockStore.Subscription made = this.store.subscribe(listener, this.time);
+			LockStore.Subscription made = this.store.subscribe(listener);
 			synchronized (this) {
 				this.subscription = made;
 			}

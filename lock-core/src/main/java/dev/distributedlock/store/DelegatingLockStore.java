@@ -25,7 +25,6 @@ import java.util.concurrent.CompletionStage;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.StoredLock;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.Nullable;
 
@@ -102,8 +101,8 @@ public class DelegatingLockStore implements LockStore {
 	}
 
 	@Override
-	public Subscription subscribe(StoreListener listener, Ticker ticker) {
-		return this.delegate.subscribe(listener, ticker);
+	public Subscription subscribe(StoreListener listener) {
+		return this.delegate.subscribe(listener);
 	}
 
 	@Override

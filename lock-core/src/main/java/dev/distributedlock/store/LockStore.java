@@ -28,7 +28,6 @@ import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StoredLock;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.Nullable;
 
@@ -224,10 +223,9 @@ public interface LockStore extends AutoCloseable {
 	 * connection is established, and does not throw if the store is unavailable. Several
 	 * listeners may subscribe. By default nothing is delivered.
 	 * @param listener receives messages for owners of this instance
-	 * @param ticker the clock of the subscriber, used for times in messages
 	 * @return the subscription
 	 */
-	default Subscription subscribe(StoreListener listener, Ticker ticker) {
+	default Subscription subscribe(StoreListener listener) {
 		return () -> {
 		};
 	}

@@ -24,7 +24,6 @@ import java.util.function.Consumer;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.StoredLock;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.Nullable;
 
@@ -106,8 +105,8 @@ public final class PrefixedLockStore extends DelegatingLockStore {
 	}
 
 	@Override
-	public Subscription subscribe(StoreListener listener, Ticker ticker) {
-		return super.subscribe(new Own(listener), ticker);
+	public Subscription subscribe(StoreListener listener) {
+		return super.subscribe(new Own(listener));
 	}
 
 	@Override
@@ -144,8 +143,8 @@ public final class PrefixedLockStore extends DelegatingLockStore {
 
 		@Override
 		public void granted(Grant grant) {
-			pass(grant.key(), (key) -> this.listener
-				.granted(new Grant(key, grant.owner(), grant.acquired(), grant.lease(), grant.since())));
+			pass(grant.key(),
+					(key) -> this.listener.granted(new Grant(key, grant.owner(), grant.acquired(), grant.lease())));
 		}
 
 		@Override

@@ -46,8 +46,8 @@ public enum StoreFeature {
 
 	/**
 	 * Waiters are queued first come, first served, and a lock that becomes free is
-	 * granted to the first of them atomically. A change of holder costs one command and
-	 * one message, instead of an attempt by every waiter.
+	 * granted to the first of them atomically. A change of holder costs a release, a
+	 * message and a renewal, instead of an attempt by every waiter.
 	 * <p>
 	 * A denied attempt that {@linkplain AcquireCommand#waiting() waits} adds its owner to
 	 * the queue; repeating the attempt keeps its place. No owner overtakes the queue: if

@@ -20,7 +20,6 @@ import java.util.Objects;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireResult.Acquired;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Receives unsolicited messages from a store. Messages may be late, repeated or lost, and
@@ -72,36 +71,21 @@ public interface StoreListener {
 	}
 
 	/**
-	 * A grant to a queued owner.
+	 * A grant to a queued owner. The engine confirms it with a
+	 * {@linkplain LockStore#renew renewal} before it uses the lock.
 	 *
 	 * @param key the lock
 	 * @param owner the owner, which now holds it
 	 * @param acquired the tokens
 	 * @param lease how long it lasts unless it is renewed
-	 * @param since the reading of the {@linkplain LockStore#subscribe subscriber's}
-	 * ticker from which the lease counts, if the store client has seen proof of the
-	 * grant: the time at which it sent the command whose response contained that proof.
-	 * {@code null} if it is only known that the grant is later than the owner's last
-	 * denial
 	 */
-	record Grant(LockKey key, String owner, Acquired acquired, Duration lease, @Nullable Long since) {
+	record Grant(LockKey key, String owner, Acquired acquired, Duration lease) {
 
 		public Grant {
 			Objects.requireNonNull(key, "'key' must not be null");
 			Objects.requireNonNull(owner, "'owner' must not be null");
 			Objects.requireNonNull(acquired, "'acquired' must not be null");
 			Objects.requireNonNull(lease, "'lease' must not be null");
-		}
-
-		/**
-		 * Creates a grant with an unknown time.
-		 * @param key the lock
-		 * @param owner the owner
-		 * @param acquired the tokens
-		 * @param lease how long it lasts from the moment of the grant
-		 */
-		public Grant(LockKey key, String owner, Acquired acquired, Duration lease) {
-			this(key, owner, acquired, lease, null);
 		}
 
 	}

@@ -15,17 +15,12 @@
  */
 package dev.distributedlock.store;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-import dev.distributedlock.LockKey;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.internal.Internal;
-import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.LockStore.Subscription;
-import dev.distributedlock.store.StoreListener.Grant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,24 +36,13 @@ public final class StoreListeners {
 
 	private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
 
-	private final Ticker ticker;
-
-	/**
-	 * Creates an empty list.
-	 * @param ticker the clock of the store
-	 */
-	public StoreListeners(Ticker ticker) {
-		this.ticker = ticker;
-	}
-
 	/**
 	 * Adds a listener.
 	 * @param listener the listener
-	 * @param clock the clock of the listener
 	 * @return the subscription, which removes the listener when it is closed
 	 */
-	public Subscription add(StoreListener listener, Ticker clock) {
-		Subscriber subscriber = new Subscriber(listener, clock);
+	public Subscription add(StoreListener listener) {
+		Subscriber subscriber = new Subscriber(listener);
 		this.subscribers.add(subscriber);
 		return () -> this.subscribers.remove(subscriber);
 	}
@@ -98,34 +82,13 @@ public final class StoreListeners {
 		}
 	}
 
-	/**
-	 * Reports a grant to all listeners, with its time converted to each listener's clock.
-	 * @param key the lock
-	 * @param owner the owner, which now holds it
-	 * @param acquired the tokens
-	 * @param lease how long it lasts unless it is renewed
-	 * @param since the reading of the store's clock from which the lease counts
-	 */
-	public void granted(LockKey key, String owner, Acquired acquired, Duration lease, long since) {
-		for (Subscriber subscriber : this.subscribers) {
-			// In this order, so that a process pause in between does not prolong
-			// the lease.
-			long now = subscriber.clock.nanos();
-			Grant grant = new Grant(key, owner, acquired, lease, now - (this.ticker.nanos() - since));
-			publish(subscriber.listener, (listener) -> listener.granted(grant));
-		}
-	}
-
 	/** Compared by identity, because a listener may subscribe twice. */
 	private static final class Subscriber {
 
 		private final StoreListener listener;
 
-		private final Ticker clock;
-
-		Subscriber(StoreListener listener, Ticker clock) {
+		Subscriber(StoreListener listener) {
 			this.listener = listener;
-			this.clock = clock;
 		}
 
 	}

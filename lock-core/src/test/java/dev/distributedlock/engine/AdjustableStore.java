@@ -23,7 +23,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.DelegatingLockStore;
@@ -112,9 +111,9 @@ final class AdjustableStore extends DelegatingLockStore {
 	}
 
 	@Override
-	public Subscription subscribe(StoreListener listener, Ticker ticker) {
+	public Subscription subscribe(StoreListener listener) {
 		this.listeners.add(listener);
-		Subscription subscription = super.subscribe(listener, ticker);
+		Subscription subscription = super.subscribe(listener);
 		return () -> {
 			this.listeners.remove(listener);
 			subscription.close();

@@ -43,7 +43,6 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.LockStore;
@@ -385,7 +384,7 @@ class EngineStressTests {
 		}
 
 		@Override
-		public Subscription subscribe(StoreListener listener, Ticker ticker) {
+		public Subscription subscribe(StoreListener listener) {
 			return this.store.subscribe(new StoreListener() {
 
 				@Override
@@ -406,7 +405,7 @@ class EngineStressTests {
 					after(delay(), listener::resumed);
 				}
 
-			}, ticker);
+			});
 		}
 
 		private <T> CompletionStage<T> send(Supplier<CompletionStage<T>> command) {

@@ -30,7 +30,6 @@ import java.util.function.Supplier;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.DelegatingLockStore;
@@ -199,7 +198,7 @@ final class FaultyStore extends DelegatingLockStore {
 	}
 
 	@Override
-	public Subscription subscribe(StoreListener listener, Ticker ticker) {
+	public Subscription subscribe(StoreListener listener) {
 		this.listeners.add(listener);
 		return delegate().subscribe(new StoreListener() {
 
@@ -228,7 +227,7 @@ final class FaultyStore extends DelegatingLockStore {
 				listener.resumed();
 			}
 
-		}, ticker);
+		});
 	}
 
 	private <T> CompletionStage<T> run(Operation operation, Supplier<CompletionStage<T>> command) {

@@ -24,7 +24,6 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.LockStore;
@@ -114,9 +113,9 @@ class QueueSubscriptionTests {
 		}
 
 		@Override
-		public Subscription subscribe(StoreListener listener, Ticker ticker) {
+		public Subscription subscribe(StoreListener listener) {
 			this.subscriptions.incrementAndGet();
-			Subscription subscription = this.store.subscribe(listener, ticker);
+			Subscription subscription = this.store.subscribe(listener);
 			return () -> {
 				this.subscriptions.decrementAndGet();
 				subscription.close();

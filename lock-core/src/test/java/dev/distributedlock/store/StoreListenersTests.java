@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class StoreListenersTests {
 
-	private final StoreListeners listeners = new StoreListeners(() -> 1_000);
+	private final StoreListeners listeners = new StoreListeners();
 
 	private final List<StoreListener.Grant> grants = new ArrayList<>();
 
@@ -44,13 +44,6 @@ class StoreListenersTests {
 	};
 
 	@Test
-	void leaseCountsByTheClockOfTheListener() {
-		this.listeners.add(this.recorder, () -> 50);
-		grant(/* since= */ 990);
-		assertThat(this.grants).extracting(StoreListener.Grant::since).containsExactly(40L);
-	}
-
-	@Test
 	void errorOfOneListenerDoesNotAffectTheOthers() {
 		this.listeners.add(new StoreListener() {
 
@@ -59,22 +52,23 @@ class StoreListenersTests {
 				throw new OutOfMemoryError("planned by test");
 			}
 
-		}, () -> 0);
-		this.listeners.add(this.recorder, () -> 0);
-		grant(/* since= */ 1_000);
+		});
+		this.listeners.add(this.recorder);
+		grant();
 		assertThat(this.grants).hasSize(1);
 	}
 
 	@Test
 	void listenerThatSubscribedTwiceKeepsTheOtherSubscription() {
-		this.listeners.add(this.recorder, () -> 1);
-		this.listeners.add(this.recorder, () -> 2).close();
-		grant(/* since= */ 1_000);
-		assertThat(this.grants).extracting(StoreListener.Grant::since).containsExactly(1L);
+		this.listeners.add(this.recorder);
+		this.listeners.add(this.recorder).close();
+		grant();
+		assertThat(this.grants).hasSize(1);
 	}
 
-	private void grant(long since) {
-		this.listeners.granted(LockKey.of("orders", 42), "owner", new Acquired(1, 1), Duration.ofSeconds(3), since);
+	private void grant() {
+		this.listeners.publish((listener) -> listener.granted(
+				new StoreListener.Grant(LockKey.of("orders", 42), "owner", new Acquired(1, 1), Duration.ofSeconds(3))));
 	}
 
 }

@@ -73,7 +73,7 @@ public final class InMemoryLockStore implements LockStore {
 
 	private final InstantSource clock;
 
-	private final StoreListeners listeners;
+	private final StoreListeners listeners = new StoreListeners();
 
 	private final Object mutex = new Object();
 
@@ -106,7 +106,6 @@ public final class InMemoryLockStore implements LockStore {
 	 */
 	public InMemoryLockStore(Ticker ticker, InstantSource clock) {
 		this.ticker = ticker;
-		this.listeners = new StoreListeners(ticker);
 		this.origin = ticker.nanos();
 		this.clock = clock;
 	}
@@ -172,8 +171,8 @@ public final class InMemoryLockStore implements LockStore {
 	}
 
 	@Override
-	public Subscription subscribe(StoreListener listener, Ticker ticker) {
-		Subscription subscription = this.listeners.add(listener, ticker);
+	public Subscription subscribe(StoreListener listener) {
+		Subscription subscription = this.listeners.add(listener);
 		listener.resumed();
 		return subscription;
 	}

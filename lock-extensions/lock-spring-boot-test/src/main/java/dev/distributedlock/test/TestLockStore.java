@@ -25,7 +25,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.DelegatingLockStore;
@@ -105,10 +104,10 @@ final class TestLockStore extends DelegatingLockStore {
 	}
 
 	@Override
-	public Subscription subscribe(StoreListener listener, Ticker ticker) {
+	public Subscription subscribe(StoreListener listener) {
 		StoreListener reachable = new ReachableListener(listener);
 		this.listeners.add(reachable);
-		Subscription subscription = delegate().subscribe(reachable, ticker);
+		Subscription subscription = delegate().subscribe(reachable);
 		return () -> {
 			this.listeners.remove(reachable);
 			subscription.close();

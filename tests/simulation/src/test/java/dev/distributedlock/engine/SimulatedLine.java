@@ -26,7 +26,6 @@ import java.util.function.Supplier;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.LockStore;
@@ -187,7 +186,7 @@ final class SimulatedLine implements LockStore {
 	}
 
 	@Override
-	public Subscription subscribe(StoreListener listener, Ticker ticker) {
+	public Subscription subscribe(StoreListener listener) {
 		Subscription made = this.store.store().subscribe(new StoreListener() {
 
 			@Override
@@ -210,7 +209,7 @@ final class SimulatedLine implements LockStore {
 						listener::resumed);
 			}
 
-		}, ticker);
+		});
 		this.subscription = made;
 		return made;
 	}

@@ -65,7 +65,7 @@ final class SimulatedStore {
 				SimulatedStore.this.owners.put(grant.owner(), grant.key());
 			}
 
-		}, this::nanos);
+		});
 	}
 
 	private long nanos() {

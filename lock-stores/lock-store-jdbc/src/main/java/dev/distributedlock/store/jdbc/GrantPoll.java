@@ -30,6 +30,7 @@ import java.util.function.Function;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.StoreListener.Grant;
 import dev.distributedlock.store.state.LockRecord;
 import dev.distributedlock.store.state.RecordHolder;
 import dev.distributedlock.store.state.RecordWaiter;
@@ -134,12 +135,11 @@ final class GrantPoll {
 		}
 		boolean begun = false;
 		try {
-			long sentAt = this.timeline.nanos();
 			this.joined = false;
 			Set<LockKey> keys = this.subscribers.wanted();
 			(keys.isEmpty() ? CompletableFuture.completedStage(Map.<LockKey, Observed>of()) : this.query.apply(keys))
 				.thenApply((found) -> {
-					found.forEach((key, lock) -> publish(key, lock, sentAt));
+					found.forEach(this::publish);
 					return found.values().stream().mapToLong(this::pauseFor).min().orElse(this.intervalNanos);
 				})
 				.whenComplete((pause, failure) -> {
@@ -181,15 +181,14 @@ final class GrantPoll {
 		}
 	}
 
-	private void publish(LockKey key, Observed observed, long sentAt) {
+	private void publish(LockKey key, Observed observed) {
 		for (RecordHolder holder : observed.lock().holders()) {
 			long lease = holder.until() - observed.now();
 			if (lease > 0 && this.subscribers.waitsNoLonger(holder.owner())) {
 				Acquired acquired = new Acquired(holder.first(), holder.last(), observed.lock().waiting() > 0);
 				Duration left = Duration.ofNanos(TimeUnit.MICROSECONDS.toNanos(lease));
-				// The grant was valid when the store responded, so its lease counts from
-				// when the query was sent.
-				this.subscribers.granted(key, holder.owner(), acquired, left, sentAt);
+				Grant grant = new Grant(key, holder.owner(), acquired, left);
+				this.subscribers.publish((listener) -> listener.granted(grant));
 			}
 		}
 	}

@@ -33,7 +33,6 @@ import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StoredLock;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.internal.Internal;
 import dev.distributedlock.internal.concurrent.TimerThread;
 import dev.distributedlock.store.AcquireCommand;
@@ -91,7 +90,7 @@ public final class JdbcLockStore implements LockStore {
 
 	private final TimerThread timer = new TimerThread("distributed-lock-jdbc-timer");
 
-	private final Subscribers subscribers = new Subscribers(this.timer);
+	private final Subscribers subscribers = new Subscribers();
 
 	private final LockRows lockRows;
 
@@ -271,13 +270,13 @@ public final class JdbcLockStore implements LockStore {
 	}
 
 	@Override
-	public Subscription subscribe(StoreListener listener, Ticker ticker) {
+	public Subscription subscribe(StoreListener listener) {
 		if (this.channel != null) {
 			// Done first: if no thread can be started for it, the caller subscribes
 			// again.
 			this.channel.open();
 		}
-		Subscription subscription = this.subscribers.add(listener, ticker);
+		Subscription subscription = this.subscribers.add(listener);
 		if (this.channel == null || this.channel.isAlive()) {
 			listener.resumed();
 		}

@@ -141,7 +141,7 @@ abstract sealed class LockCommand<T> {
 
 		@Override
 		AcquireResult decide(RowDecision decision) {
-			return decision.add(this.command, decision.lock.acquire(this.command, decision.address, decision.time));
+			return decision.add(decision.lock.acquire(this.command, decision.address, decision.time));
 		}
 
 		void grant(long firstToken) {
@@ -203,8 +203,7 @@ abstract sealed class LockCommand<T> {
 			RecordDecision made = decision.lock.exchange(this.previous, this.token, this.next, decision.address,
 					decision.time);
 			Exchange earlier = doubtful();
-			return new Exchange(made.released() || (earlier != null && earlier.released()),
-					decision.add(this.next, made));
+			return new Exchange(made.released() || (earlier != null && earlier.released()), decision.add(made));
 		}
 
 	}

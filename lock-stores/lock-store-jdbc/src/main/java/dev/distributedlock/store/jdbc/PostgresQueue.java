@@ -93,8 +93,8 @@ final class PostgresQueue {
 	 * removes. If there is no waiter, its fields are null, and the lock becomes free.
 	 *
 	 * The clock is read at the start of the statement, which may then wait for the row while the
-	 * waiter retries. The waiter counts its lease from that attempt, so the lease must not
-	 * begin earlier.
+	 * waiter retries. The grant begins no earlier than that attempt, so that the waiter has
+	 * time to confirm it.
 	 */
 	private static final String PASS_ON = """
 			with n as (

@@ -19,9 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.jdbc.LockCommand.Attempt;
 import dev.distributedlock.store.jdbc.LockTable.Reading;
 import dev.distributedlock.store.state.LockRecord;
@@ -78,29 +76,10 @@ final class RowDecision {
 		return ended;
 	}
 
-	/**
-	 * Adds the decision about an attempt, and returns its result. A denial that writes
-	 * nothing can fall between the clock reading of a grant and its commit, so the lease
-	 * must not be counted from it. Without the last token, the engine retries when it is
-	 * notified of the grant.
-	 */
-	AcquireResult add(AcquireCommand command, RecordDecision decision) {
+	/** Adds the decision about an attempt, and returns its result. */
+	AcquireResult add(RecordDecision decision) {
 		this.granted.addAll(decision.granted());
-		if (decision.result() instanceof Denied denied && command.waiting() && !this.lock.isChanged()
-				&& !hasJoined(command)) {
-			return new Denied(denied.holder(), Long.MAX_VALUE);
-		}
 		return decision.result();
-	}
-
-	/**
-	 * Returns whether the statement that has read the row has also written an attempt.
-	 */
-	private boolean hasJoined(AcquireCommand command) {
-		return this.commands.size() == 1 && RowCodec.record(this.reading.row())
-			.waiters()
-			.stream()
-			.anyMatch((waiter) -> waiter.owner().equals(command.owner()) && waiter.seen() == this.reading.now());
 	}
 
 	String id() {

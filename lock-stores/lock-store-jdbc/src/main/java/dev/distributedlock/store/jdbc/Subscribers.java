@@ -15,15 +15,12 @@
  */
 package dev.distributedlock.store.jdbc;
 
-import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Consumer;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.Ticker;
-import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreListeners;
@@ -33,7 +30,7 @@ import dev.distributedlock.store.StoreListeners;
  */
 final class Subscribers {
 
-	private final StoreListeners listeners;
+	private final StoreListeners listeners = new StoreListeners();
 
 	private final ConcurrentMap<String, LockKey> waiting = new ConcurrentHashMap<>();
 
@@ -51,21 +48,12 @@ final class Subscribers {
 	};
 
 	/**
-	 * Creates an instance without listeners and waiting owners.
-	 * @param ticker the clock of the store
-	 */
-	Subscribers(Ticker ticker) {
-		this.listeners = new StoreListeners(ticker);
-	}
-
-	/**
 	 * Adds a listener.
 	 * @param listener the listener
-	 * @param ticker the clock of the listener
 	 * @return the subscription, which removes the listener when it is closed
 	 */
-	Subscription add(StoreListener listener, Ticker ticker) {
-		return this.listeners.add(listener, ticker);
+	Subscription add(StoreListener listener) {
+		return this.listeners.add(listener);
 	}
 
 	/**
@@ -98,11 +86,6 @@ final class Subscribers {
 	/** Returns a copy of the locks with waiting owners. */
 	Set<LockKey> wanted() {
 		return Set.copyOf(this.waiting.values());
-	}
-
-	/** Reports a grant whose lease counts from a reading of the store's clock. */
-	void granted(LockKey key, String owner, Acquired acquired, Duration lease, long since) {
-		this.listeners.granted(key, owner, acquired, lease, since);
 	}
 
 	/**

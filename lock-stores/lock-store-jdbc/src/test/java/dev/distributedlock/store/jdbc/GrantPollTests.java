@@ -23,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
@@ -49,7 +48,7 @@ class GrantPollTests {
 
 	private final Time time = new Time();
 
-	private final Subscribers subscribers = new Subscribers(this.time);
+	private final Subscribers subscribers = new Subscribers();
 
 	private final List<Grant> grants = new ArrayList<>();
 
@@ -78,7 +77,7 @@ class GrantPollTests {
 				GrantPollTests.this.grants.add(grant);
 			}
 
-		}, Ticker.system());
+		});
 		this.subscribers.waits("owner", KEY);
 	}
 

@@ -33,7 +33,6 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.store.StoreListener;
 import org.awaitility.Awaitility;
@@ -184,7 +183,7 @@ class IdleSleepIntegrationTests {
 	void locksSucceedWhileTheStoreFallsAsleep(Database database) {
 		start(database, Duration.ofMillis(8));
 		this.store.subscribe(new StoreListener() {
-		}, Ticker.system());
+		});
 		Random random = new Random(Long.getLong("sleep.seed", 1));
 		long last = 0;
 		for (int round = Integer.getInteger("sleep.rounds", 10); round > 0; round--) {

@@ -34,7 +34,6 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StoredLock;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
@@ -204,7 +203,7 @@ class JdbcStoreIntegrationTests {
 				granted.add(grant.key());
 			}
 
-		}, Ticker.system());
+		});
 		LockKey unknown = LockKey.of("stock");
 		// The poll reads one of them before that row, and one after it.
 		List<LockKey> others = List.of(KEY, LockKey.of("reports"));

@@ -61,8 +61,8 @@ class PostgresChannelTests {
 	private final AtomicLong skipped = new AtomicLong();
 
 	private PostgresChannel channel(DataSource connections) {
-		Subscribers subscribers = new Subscribers(Ticker.system());
-		subscribers.add(counting(this.resumed), Ticker.system());
+		Subscribers subscribers = new Subscribers();
+		subscribers.add(counting(this.resumed));
 		subscribers.add(new StoreListener() {
 
 			@Override
@@ -70,7 +70,7 @@ class PostgresChannelTests {
 				PostgresChannelTests.this.revoked.add(key);
 			}
 
-		}, Ticker.system());
+		});
 		DataSource counted = new DelegatingDataSource(connections) {
 
 			@Override
@@ -173,7 +173,7 @@ class PostgresChannelTests {
 		AtomicInteger left = new AtomicInteger();
 		try (HikariDataSource pool = Database.POSTGRESQL.pool(2);
 				JdbcLockStore store = new JdbcLockStore(pool, options)) {
-			FutureTask<Subscription> first = new FutureTask<>(() -> store.subscribe(counting(left), Ticker.system()));
+			FutureTask<Subscription> first = new FutureTask<>(() -> store.subscribe(counting(left)));
 			new Thread(first) {
 
 				@Override
@@ -183,7 +183,7 @@ class PostgresChannelTests {
 
 			}.start();
 			assertThatThrownBy(first::get).hasCauseInstanceOf(OutOfMemoryError.class);
-			store.subscribe(counting(this.resumed), Ticker.system());
+			store.subscribe(counting(this.resumed));
 			awaitMoreThan(0, this.resumed);
 		}
 		assertThat(left).hasValue(0);

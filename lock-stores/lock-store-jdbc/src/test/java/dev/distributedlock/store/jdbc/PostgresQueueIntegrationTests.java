@@ -187,29 +187,6 @@ class PostgresQueueIntegrationTests extends RandomRecords {
 		assertThat(owners()).containsExactly("first", "second");
 	}
 
-	/**
-	 * The engine counts a lease from the last denial whose token is below the grant's.
-	 */
-	@Test
-	void leaseDoesNotCountFromADenialBetweenTheDecisionOfAGrantAndItsCommit() throws SQLException {
-		put(heldForAnHourUntil(HOUR));
-		List<AcquireResult> denials = new ArrayList<>();
-		Connection paused = before(() -> (this.statements == 3)
-				&& denials.add(acquire(this.other, this.connection, waiting("first"), true)));
-
-		release(this.lockRows, paused, "holder", 1);
-
-		assertThat(read().row().owner()).isEqualTo("first");
-		assertThat(((Denied) denials.get(0)).lastToken()).isGreaterThan(read().row().firstToken());
-	}
-
-	@Test
-	void leaseCountsFromTheDenialThatHasJoinedTheQueue() throws SQLException {
-		put(heldWith());
-
-		assertThat(((Denied) acquire(this.lockRows, this.connection, waiting("first"), false)).lastToken()).isOne();
-	}
-
 	@Test
 	void waiterThatStaysSilentAtTheEndOfALongLeaseLosesItsPlace() throws SQLException {
 		put(heldForAnHourUntil(-1));

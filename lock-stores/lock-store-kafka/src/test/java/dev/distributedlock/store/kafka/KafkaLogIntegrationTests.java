@@ -188,7 +188,7 @@ class KafkaLogIntegrationTests {
 				lost.add(owner);
 			}
 
-		}, Ticker.system());
+		});
 		long token = acquired(first, key, "one");
 		for (int i = 0; i < 5; i++) {
 			await(first.probe());

@@ -22,7 +22,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
@@ -82,7 +81,7 @@ class MongoClusterIntegrationTests {
 					told.add(grant);
 				}
 
-			}, Ticker.system());
+			});
 			AcquireCommand command = new AcquireCommand(key, "waiter", "two", lease,
 					/* waiting= */ true);
 			assertThat(get(waiter.acquire(command))).isInstanceOf(Denied.class);

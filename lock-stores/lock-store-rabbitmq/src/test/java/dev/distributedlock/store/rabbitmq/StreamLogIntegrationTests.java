@@ -176,7 +176,7 @@ class StreamLogIntegrationTests {
 				lost.add(owner);
 			}
 
-		}, Ticker.system());
+		});
 		long token = acquired(first, key, "one");
 		for (int i = 0; i < 5; i++) {
 			await(first.probe());

@@ -23,7 +23,6 @@ import java.util.function.Consumer;
 import dev.distributedlock.InvalidLockKeyException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
@@ -41,7 +40,7 @@ final class GrantListeners {
 
 	private static final int PARTS = 6;
 
-	private final StoreListeners listeners = new StoreListeners(Ticker.system());
+	private final StoreListeners listeners = new StoreListeners();
 
 	private final Set<String> failing = ConcurrentHashMap.newKeySet();
 
@@ -61,7 +60,7 @@ final class GrantListeners {
 	/** Adds a listener. Use the result to remove it. */
 	Subscription add(StoreListener listener) {
 		// The messages contain no timestamps, so its clock does not matter.
-		return this.listeners.add(listener, Ticker.system());
+		return this.listeners.add(listener);
 	}
 
 	void clear() {

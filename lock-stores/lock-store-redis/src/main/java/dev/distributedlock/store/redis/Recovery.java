@@ -86,7 +86,7 @@ final class Recovery {
 
 	private final TimerThread timer = new TimerThread("distributed-lock-redis-heartbeat");
 
-	private final StoreListeners listeners = new StoreListeners(this.timer);
+	private final StoreListeners listeners = new StoreListeners();
 
 	private final AtomicBoolean sweepPlanned = new AtomicBoolean();
 
@@ -440,7 +440,7 @@ final class Recovery {
 	/** Adds a listener for messages, of which it gets only those that are safe to use. */
 	Subscription subscribe(StoreListener listener) {
 		Subscription messages = this.transport.subscribe(new Messages(listener));
-		Subscription ends = this.listeners.add(listener, this.timer);
+		Subscription ends = this.listeners.add(listener);
 		return () -> {
 			ends.close();
 			messages.close();

@@ -278,7 +278,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 	}
 
 	@Override
-	public Subscription subscribe(StoreListener listener, Ticker ticker) {
+	public Subscription subscribe(StoreListener listener) {
 		Objects.requireNonNull(listener, "'listener' must not be null");
 		if (this.followsMaster) {
 			watchMaster();

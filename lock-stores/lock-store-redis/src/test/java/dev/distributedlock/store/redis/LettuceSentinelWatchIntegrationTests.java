@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.LockStore;
@@ -68,7 +67,7 @@ class LettuceSentinelWatchIntegrationTests {
 					resumed.incrementAndGet();
 				}
 
-			}, Ticker.system());
+			});
 			acquire(store, "held");
 			Awaitility.await("the subscription").atMost(PATIENCE).until(() -> resumed.get() > 0);
 			releaseWithoutReplication(store);

@@ -25,7 +25,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
@@ -181,7 +180,7 @@ class RedissonLockStoreFaultIntegrationTests {
 	@Test
 	void lostSubscriptionResumesAndSignalsComeAgain() throws Exception {
 		Recorder recorder = new Recorder();
-		try (Subscription subscription = this.store.subscribe(recorder, Ticker.system())) {
+		try (Subscription subscription = this.store.subscribe(recorder)) {
 			Awaitility.await("subscribed").until(() -> recorder.resumed.get() > 0);
 			int before = recorder.resumed.get();
 			assertThat(this.server.send("CLIENT", "KILL", "TYPE", "pubsub")).isEqualTo(1L);
@@ -202,7 +201,7 @@ class RedissonLockStoreFaultIntegrationTests {
 	@Test
 	void restartedServerIsUsedAgain() throws Exception {
 		Recorder recorder = new Recorder();
-		this.store.subscribe(recorder, Ticker.system());
+		this.store.subscribe(recorder);
 		long before = acquire("a");
 		this.server.kill();
 		assertThat(failure(this.store.renew(KEY, "a", LockStore.ANY_GRANT, LEASE))).returns(true,
@@ -380,7 +379,7 @@ class RedissonLockStoreFaultIntegrationTests {
 		RedissonClient limited = userWith("~lock:*", "&lock:*", "");
 		try (RedissonLockStore own = new RedissonLockStore(limited, "lock")) {
 			Recorder recorder = new Recorder();
-			own.subscribe(recorder, Ticker.system());
+			own.subscribe(recorder);
 			Awaitility.await("subscribed").until(() -> recorder.resumed.get() > 0);
 			assertThat(get(own.probe())).containsOnlyKeys("recovery");
 			assertThat(get(own.acquire(command(KEY, "a", false)))).isInstanceOf(Acquired.class);
@@ -410,7 +409,7 @@ class RedissonLockStoreFaultIntegrationTests {
 			RedissonClient limited = userWith("~lock:*", "&lock:*", "-" + missing);
 			try (RedissonLockStore own = new RedissonLockStore(limited, "lock")) {
 				Recorder recorder = new Recorder();
-				own.subscribe(recorder, Ticker.system());
+				own.subscribe(recorder);
 				// Without messages, waiting instances get their grants by polling.
 				if (!missing.equals("publish") && !missing.equals("subscribe")) {
 					assertThat(failure(own.probe())).as("probe without " + missing)

@@ -20,7 +20,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.LockStore.Subscription;
@@ -67,7 +66,7 @@ class RedissonLockStoreIntegrationTests extends RedissonLockStoreContract implem
 				subscribed.set(true);
 			}
 
-		}, Ticker.system())) {
+		})) {
 			Awaitility.await("the subscription").atMost(awaitTimeout()).untilTrue(subscribed);
 			for (int maxHolders : new int[] { 1, 2 }) {
 				LockKey key = newKey();

@@ -21,7 +21,6 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.LockStore;
@@ -55,7 +54,7 @@ class RedissonNameMappingIntegrationTests {
 					() -> Clients.connect(server, (config) -> TenantMapper.set(config, false)));
 			try (LockStore store = TenantMapper.as("startup", () -> new RedissonLockStore(client, this.prefix))) {
 				store.subscribe(new StoreListener() {
-				}, Ticker.system());
+				});
 				assertThat(TenantMapper.as("a", () -> store.acquire(command("a")))).succeedsWithin(PATIENCE)
 					.isInstanceOf(AcquireResult.Acquired.class);
 				assertThat(TenantMapper.as("b", () -> store.acquire(command("b")))).succeedsWithin(PATIENCE)

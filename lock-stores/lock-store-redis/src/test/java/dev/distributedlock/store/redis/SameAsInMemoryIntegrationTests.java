@@ -24,7 +24,6 @@ import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
@@ -117,7 +116,7 @@ class SameAsInMemoryIntegrationTests {
 				}
 			}
 
-		}, Ticker.system());
+		});
 		Awaitility.await("the subscription").atMost(Duration.ofSeconds(20)).until(() -> {
 			synchronized (resumed) {
 				return !resumed.isEmpty();

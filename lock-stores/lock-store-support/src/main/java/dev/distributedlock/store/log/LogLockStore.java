@@ -37,7 +37,6 @@ import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StoredLock;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.internal.concurrent.TimerThread;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
@@ -219,8 +218,8 @@ public class LogLockStore implements LockStore {
 	}
 
 	@Override
-	public final Subscription subscribe(StoreListener listener, Ticker ticker) {
-		return this.messages.subscribe(listener, ticker);
+	public final Subscription subscribe(StoreListener listener) {
+		return this.messages.subscribe(listener);
 	}
 
 	@Override

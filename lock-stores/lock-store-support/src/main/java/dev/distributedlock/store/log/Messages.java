@@ -21,7 +21,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-import dev.distributedlock.Ticker;
 import dev.distributedlock.internal.concurrent.DaemonThreads;
 import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
@@ -45,7 +44,7 @@ final class Messages implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(Messages.class);
 
-	private final StoreListeners listeners = new StoreListeners(Ticker.system());
+	private final StoreListeners listeners = new StoreListeners();
 
 	private final ThreadPoolExecutor thread;
 
@@ -56,8 +55,8 @@ final class Messages implements AutoCloseable {
 				new DaemonThreads(name));
 	}
 
-	Subscription subscribe(StoreListener listener, Ticker clock) {
-		Subscription subscription = this.listeners.add(listener, clock);
+	Subscription subscribe(StoreListener listener) {
+		Subscription subscription = this.listeners.add(listener);
 		listener.resumed();
 		return subscription;
 	}

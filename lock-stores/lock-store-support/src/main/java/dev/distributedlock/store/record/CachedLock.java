@@ -170,8 +170,6 @@ final class CachedLock {
 			long left = holder.until() - this.calls.now().micros();
 			if (left > 0 && this.waiting.containsKey(holder.owner())) {
 				leave(holder.owner());
-				// No timestamp: the lease counts from the last denial, which precedes the
-				// grant.
 				Grant grant = new Grant(this.key, holder.owner(),
 						new Acquired(holder.first(), holder.last(), lock.waiting() > 0),
 						Duration.of(left, ChronoUnit.MICROS));

@@ -29,7 +29,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.StoredLock;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.internal.concurrent.TimerThread;
 import dev.distributedlock.store.AcquireCommand;
@@ -73,7 +72,7 @@ public class RecordLockStore implements LockStore {
 
 	private final RecordCalls calls;
 
-	private final StoreListeners listeners;
+	private final StoreListeners listeners = new StoreListeners();
 
 	private final LockCache locks;
 
@@ -114,7 +113,6 @@ public class RecordLockStore implements LockStore {
 			.commandTimeout(timeout)
 			.build();
 		this.calls = new RecordCalls(store, timeout, timeline, wall, new ClockSkewDetector());
-		this.listeners = new StoreListeners(timeline);
 		this.locks = new LockCache(this.address, this.calls, tokens, this.listeners);
 	}
 
@@ -209,8 +207,8 @@ public class RecordLockStore implements LockStore {
 	}
 
 	@Override
-	public final Subscription subscribe(StoreListener listener, Ticker ticker) {
-		Subscription subscription = this.listeners.add(listener, ticker);
+	public final Subscription subscribe(StoreListener listener) {
+		Subscription subscription = this.listeners.add(listener);
 		StoreListeners.publish(listener, StoreListener::resumed);
 		return subscription;
 	}

@@ -71,7 +71,7 @@ class RecordFairnessTests {
 			this.world = world;
 			this.store = world.instance(Duration.ZERO);
 			this.name = name;
-			this.store.subscribe(this, world);
+			this.store.subscribe(this);
 		}
 
 		private AcquireCommand command() {

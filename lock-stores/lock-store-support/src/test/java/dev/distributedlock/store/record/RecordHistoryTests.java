@@ -27,7 +27,6 @@ import java.util.stream.LongStream;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
-import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import org.jspecify.annotations.Nullable;
@@ -124,17 +123,13 @@ class RecordHistoryTests {
 
 			private final LockStore.Subscription subscription;
 
-			private long deniedAt;
-
-			private long deniedToken = Long.MAX_VALUE;
-
 			private long token;
 
 			private long validUntil;
 
 			Owner(LockStore instance) {
 				this.instance = instance;
-				this.subscription = instance.subscribe(this, History.this.world);
+				this.subscription = instance.subscribe(this);
 			}
 
 			void ask() {
@@ -142,10 +137,6 @@ class RecordHistoryTests {
 				then(this.instance.acquire(this.attempt), (result) -> {
 					if (result instanceof Acquired grant) {
 						use(grant.token(), sentAt + this.attempt.lease().toNanos());
-					}
-					else if (result instanceof Denied denied) {
-						this.deniedAt = sentAt;
-						this.deniedToken = denied.lastToken();
 					}
 					later(1_000, () -> {
 						if (this.token == 0) {
@@ -157,8 +148,14 @@ class RecordHistoryTests {
 
 			@Override
 			public void granted(Grant grant) {
-				if (grant.owner().equals(this.attempt.owner()) && grant.acquired().token() > this.deniedToken) {
-					use(grant.acquired().token(), this.deniedAt + grant.lease().toNanos());
+				if (grant.owner().equals(this.attempt.owner())) {
+					long until = now() + this.attempt.lease().toNanos();
+					then(this.instance.renew(this.key, grant.owner(), grant.acquired().token(), this.attempt.lease()),
+							(held) -> {
+								if (Boolean.TRUE.equals(held)) {
+									use(grant.acquired().token(), until);
+								}
+							});
 				}
 			}
 

@@ -79,7 +79,7 @@ class RecordLockStoreTests {
 			public void granted(Grant grant) {
 				owners.add(grant.owner());
 			}
-		}, this.world);
+		});
 		return owners;
 	}
 

@@ -114,7 +114,7 @@ final class SimulatedCallers {
 		int turns;
 
 		Instance() {
-			this.store.subscribe(this, SimulatedCallers.this.world);
+			this.store.subscribe(this);
 		}
 
 		/** Asks for the lock, and holds it for a time. */
@@ -148,8 +148,8 @@ final class SimulatedCallers {
 		@Override
 		public void granted(Grant grant) {
 			Caller caller = this.callers.get(grant.owner());
-			if (caller != null && !this.dead && grant.acquired().token() > caller.deniedToken) {
-				caller.use(grant.acquired().token(), caller.deniedAt, grant.lease());
+			if (caller != null && !this.dead) {
+				caller.confirm(grant.acquired().token());
 			}
 		}
 
@@ -164,10 +164,6 @@ final class SimulatedCallers {
 		private final Duration work;
 
 		private final Runnable then;
-
-		private long deniedAt;
-
-		private long deniedToken = Long.MAX_VALUE;
 
 		private long validUntil;
 
@@ -194,11 +190,9 @@ final class SimulatedCallers {
 			await(this.instance.store.acquire(this.attempt), (AcquireResult result) -> {
 				long pause = Duration.ofMillis(500 + SimulatedCallers.this.world.random.nextInt(500)).toNanos();
 				if (result instanceof Acquired grant) {
-					use(grant.token(), sentAt, this.attempt.lease());
+					use(grant.token(), sentAt);
 				}
 				else if (result instanceof Denied denied) {
-					this.deniedAt = sentAt;
-					this.deniedToken = denied.lastToken();
 					Duration remaining = (denied.holder() != null) ? denied.holder().remaining() : null;
 					pause = Math.min(pause,
 							((remaining != null) ? remaining : this.attempt.lease()).plusMillis(10).toNanos());
@@ -211,15 +205,25 @@ final class SimulatedCallers {
 			});
 		}
 
-		private void use(long granted, long since, Duration lease) {
+		private void confirm(long offered) {
+			long sentAt = now();
+			await(this.instance.store.renew(KEY, this.attempt.owner(), offered, this.attempt.lease()),
+					(Boolean held) -> {
+						if (Boolean.TRUE.equals(held)) {
+							use(offered, sentAt);
+						}
+					});
+		}
+
+		private void use(long granted, long since) {
+			Duration lease = this.attempt.lease();
 			if (this.token == 0 && !this.ended && since + lease.toNanos() > now()) {
 				this.token = granted;
 				this.validUntil = since + lease.toNanos();
 				this.servedAt = now();
 				this.instance.turns++;
 				check(this);
-				later((lease.equals(this.attempt.lease()) ? this.attempt.lease().dividedBy(3) : Duration.ofMillis(25))
-					.toNanos(), this::renew);
+				later(lease.dividedBy(3).toNanos(), this::renew);
 				later(this.work.toNanos(), this::end);
 			}
 		}

@@ -26,7 +26,6 @@ import java.util.stream.IntStream;
 
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.internal.Internal;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.LockStore.Subscription;
@@ -98,8 +97,8 @@ public abstract class LogLockStoreContract extends LockStoreContract implements 
 			}
 
 		};
-		this.first = store().subscribe(counter, Ticker.system());
-		this.second = otherInstance().subscribe(counter, Ticker.system());
+		this.first = store().subscribe(counter);
+		this.second = otherInstance().subscribe(counter);
 		await(store().probe());
 		await(otherInstance().probe());
 	}

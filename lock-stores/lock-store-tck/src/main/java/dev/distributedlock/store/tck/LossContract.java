@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
 import org.awaitility.Awaitility;
@@ -52,7 +51,7 @@ public interface LossContract extends StoreSubject {
 			}
 
 		};
-		try (Subscription subscription = store().subscribe(listener, Ticker.system())) {
+		try (Subscription subscription = store().subscribe(listener)) {
 			String owner = newOwner();
 			String other = newOwner();
 			acquire(key, owner, LONG);

@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.LockStore.Subscription;
@@ -45,7 +44,7 @@ public interface SignalsContract extends StoreSubject {
 			}
 
 		};
-		try (Subscription subscription = otherInstance().subscribe(listener, Ticker.system())) {
+		try (Subscription subscription = otherInstance().subscribe(listener)) {
 			String owner = newOwner();
 			acquire(key, owner, LONG);
 			AcquireCommand waiter = new AcquireCommand(key, newOwner(), "instance-2", LONG,

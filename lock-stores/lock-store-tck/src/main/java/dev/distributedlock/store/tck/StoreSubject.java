@@ -23,7 +23,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.LockStore;
@@ -142,7 +141,7 @@ public interface StoreSubject {
 	 */
 	default Subscription subscribe(LockStore store, WaitQueueContract.Recorder recorder) {
 		int before = recorder.resumed.get();
-		Subscription subscription = store.subscribe(recorder, Ticker.system());
+		Subscription subscription = store.subscribe(recorder);
 		eventually("the subscription").until(() -> recorder.resumed.get() > before);
 		return subscription;
 	}

@@ -22,7 +22,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
@@ -91,7 +90,7 @@ public interface WaitQueueContract extends StoreSubject {
 			await(store().release(key, owner));
 			Grant grant = recorder.awaitGrant(waiter.owner(), awaitTimeout());
 			isKeptForAtMost(key, grant.lease());
-			assertThat(await(otherInstance().renew(key, waiter.owner(), LockStore.ANY_GRANT, LONG))).isTrue();
+			assertThat(await(otherInstance().renew(key, waiter.owner(), grant.acquired().token(), LONG))).isTrue();
 			isKeptForMoreThan(key, LONG.dividedBy(2));
 			await(otherInstance().release(key, waiter.owner()));
 		}
@@ -109,25 +108,6 @@ public interface WaitQueueContract extends StoreSubject {
 			Grant grant = recorder.awaitGrant(waiter.owner(), awaitTimeout());
 			assertThat(grant.lease()).isLessThan(Duration.ofSeconds(10));
 			isKeptForAtMost(key, Duration.ofSeconds(10));
-			await(otherInstance().release(key, waiter.owner()));
-		}
-	}
-
-	@Test
-	default void momentFromWhichALeaseCountsIsAReadingOfTheSubscribersTicker() {
-		LockKey key = newKey();
-		String owner = newOwner();
-		Recorder recorder = new Recorder();
-		try (Subscription subscription = subscribe(otherInstance(), recorder)) {
-			acquire(key, owner, LONG);
-			long before = Ticker.system().nanos();
-			AcquireCommand waiter = enlist(otherInstance(), key);
-			await(store().release(key, owner));
-			Grant grant = recorder.awaitGrant(waiter.owner(), awaitTimeout());
-			if (grant.since() != null) {
-				assertThat(grant.since() - before).isPositive();
-				assertThat(Ticker.system().nanos() - grant.since()).isNotNegative();
-			}
 			await(otherInstance().release(key, waiter.owner()));
 		}
 	}

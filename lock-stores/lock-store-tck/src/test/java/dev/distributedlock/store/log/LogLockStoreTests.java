@@ -36,7 +36,6 @@ import java.util.zip.CRC32;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
@@ -386,7 +385,7 @@ class LogLockStoreTests {
 				}
 			}
 
-		}, Ticker.system());
+		});
 		long token = acquired(this.one, "a", 30).token();
 		assertThat(await(this.two.revoke(KEY, token))).isTrue();
 		assertThat(blocked.await(20, TimeUnit.SECONDS)).isTrue();
@@ -431,7 +430,7 @@ class LogLockStoreTests {
 				throw new OutOfMemoryError("planned by test");
 			}
 
-		}, Ticker.system());
+		});
 		Heard heard = new Heard(this.one);
 		long token = acquired(this.one, "a", 30).token();
 		assertThat(await(this.two.revoke(KEY, token))).isTrue();
@@ -519,7 +518,7 @@ class LogLockStoreTests {
 		private final List<Boolean> resumed = new CopyOnWriteArrayList<>();
 
 		private Heard(LockStore store) {
-			store.subscribe(this, Ticker.system());
+			store.subscribe(this);
 		}
 
 		@Override

@@ -24,7 +24,6 @@ import java.util.stream.IntStream;
 
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.tck.AdministrationContract;
@@ -58,7 +57,7 @@ class InMemoryLockStoreTests extends LockStoreContract implements SharedQueueCon
 			public void resumed() {
 			}
 
-		}, Ticker.system());
+		});
 	}
 
 	@Override

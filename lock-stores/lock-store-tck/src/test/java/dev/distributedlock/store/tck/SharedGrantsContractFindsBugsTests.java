@@ -33,7 +33,6 @@ import java.util.stream.Stream;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
@@ -294,7 +293,7 @@ class SharedGrantsContractFindsBugsTests {
 		}
 
 		@Override
-		public Subscription subscribe(StoreListener listener, Ticker ticker) {
+		public Subscription subscribe(StoreListener listener) {
 			AtomicReference<LockKey> told = new AtomicReference<>();
 			return this.memory.subscribe(new StoreListener() {
 
@@ -311,7 +310,7 @@ class SharedGrantsContractFindsBugsTests {
 					listener.resumed();
 				}
 
-			}, ticker);
+			});
 		}
 
 	}

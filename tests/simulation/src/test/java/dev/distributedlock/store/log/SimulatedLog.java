@@ -29,7 +29,6 @@ import java.util.function.LongSupplier;
 
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.LockStore;
@@ -144,7 +143,7 @@ public final class SimulatedLog implements LockStore {
 	}
 
 	@Override
-	public Subscription subscribe(StoreListener listener, Ticker ticker) {
+	public Subscription subscribe(StoreListener listener) {
 		this.listeners.add(listener);
 		return () -> this.listeners.remove(listener);
 	}

@@ -29,7 +29,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.jdbc.JdbcLockStore;
@@ -82,7 +81,7 @@ class StoreConnectionsTests {
 		postgres("").withPropertyValues("distributed-lock.jdbc.initialize-schema=always").run((context) -> {
 			LockRegistry locks = context.getBean(LockRegistry.class);
 			JdbcLockStore store = context.getBean(JdbcLockStore.class);
-			store.subscribe(mock(StoreListener.class), Ticker.system());
+			store.subscribe(mock(StoreListener.class));
 			awaitNotifications(store);
 			LockLease held = locks.acquire(ONCE);
 			context.stop();

@@ -31,7 +31,6 @@ import java.util.stream.Collectors;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.LockStore;
@@ -103,8 +102,7 @@ class RedisLockStoreAutoConfigurationIntegrationTests {
 	void fewThreadsAreAddedAndNoneIsLeft() {
 		Set<Thread> before = threads();
 		this.contexts.withPropertyValues(at(this.server)).run((context) -> {
-			AutoCloseable subscription = context.getBean(RedissonLockStore.class)
-				.subscribe(new Silent(), Ticker.system());
+			AutoCloseable subscription = context.getBean(RedissonLockStore.class).subscribe(new Silent());
 			assertThat(acquire(context, LockKey.of("a"))).isInstanceOf(AcquireResult.Acquired.class);
 			release(context, LockKey.of("a"));
 			Set<Thread> added = threads();
@@ -310,7 +308,7 @@ class RedisLockStoreAutoConfigurationIntegrationTests {
 			.run((context) -> {
 				RedissonLockStore store = context.getBean(RedissonLockStore.class);
 				Silent listener = new Silent();
-				store.subscribe(listener, Ticker.system());
+				store.subscribe(listener);
 				long start = System.nanoTime();
 				CompletionStage<Map<String, Object>> probe = store.probe();
 				assertThat(Duration.ofNanos(System.nanoTime() - start)).as("it waits for no time limit")

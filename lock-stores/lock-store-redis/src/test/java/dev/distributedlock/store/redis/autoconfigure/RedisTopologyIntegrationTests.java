@@ -24,7 +24,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
@@ -223,7 +222,7 @@ class RedisTopologyIntegrationTests {
 
 		};
 		int locks = 100;
-		try (Subscription subscription = store.subscribe(listener, Ticker.system())) {
+		try (Subscription subscription = store.subscribe(listener)) {
 			Awaitility.await("subscribed").atMost(Duration.ofSeconds(60)).until(() -> resumed.get() > 0);
 			for (int i = 0; i < locks; i++) {
 				LockKey key = LockKey.of("k", i);
