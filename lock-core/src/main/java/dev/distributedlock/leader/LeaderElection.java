@@ -84,8 +84,8 @@ public final class LeaderElection implements AutoCloseable {
 	/** The lock of this instance's leadership, until its release has begun. */
 	private volatile @Nullable LeadershipLease lease;
 
-	/** Leadership has ended, although the lock may still be held. */
-	private volatile boolean resigning;
+	/** This instance has just resigned, and lets the others acquire the lock first. */
+	private boolean yielding;
 
 	private boolean announced;
 
@@ -203,7 +203,7 @@ public final class LeaderElection implements AutoCloseable {
 
 	private @Nullable LeadershipLease leadership() {
 		LeadershipLease held = this.lease;
-		return (held != null && !this.resigning && this.candidate && held.isValid()) ? held : null;
+		return (held != null && this.candidate && held.leads()) ? held : null;
 	}
 
 	/**
@@ -246,10 +246,10 @@ public final class LeaderElection implements AutoCloseable {
 			}
 		}
 		LeadershipLease held = this.lease;
-		if (held != null && (!this.candidate || this.resigning || !held.isValid())) {
+		if (held != null && leadership() == null) {
 			resign(held);
 		}
-		if (this.lease == null && this.attempt == null) {
+		if (this.lease == null && this.attempt == null && !this.yielding) {
 			if (this.candidate) {
 				CompletableFuture<LockLease> asked = ask();
 				this.attempt = asked;
@@ -310,7 +310,7 @@ public final class LeaderElection implements AutoCloseable {
 	}
 
 	private void resign(LeadershipLease former) {
-		this.resigning = true;
+		former.resign();
 		if (this.announced) {
 			logger.info("This instance no longer leads '{}'", name());
 			for (int i = 0; i < this.notified; i++) {
@@ -325,9 +325,16 @@ public final class LeaderElection implements AutoCloseable {
 			this.thread.after(SOON_NANOS, this::check);
 			return;
 		}
+		if (this.candidate && former.isValid()) {
+			// Waiters that the store does not notify retry within this time.
+			this.thread.after(PAUSE_NANOS, () -> {
+				this.yielding = false;
+				check();
+			});
+			this.yielding = true;
+		}
 		former.end();
 		this.lease = null;
-		this.resigning = false;
 	}
 
 	private void publish(int listener, LockLease term, boolean leads) {
@@ -347,7 +354,8 @@ public final class LeaderElection implements AutoCloseable {
 	 * Ends this instance's leadership and its participation in the election. Waits up to
 	 * ten seconds for calls in progress {@linkplain #attach() under the lock}, for
 	 * listeners, and for the release of the lock. After that, the lock is released even
-	 * if they are still running. Does not wait when called by a listener.
+	 * if they are still running. When called by a listener, it returns immediately, and
+	 * the lock is released when that listener has returned, or after ten seconds.
 	 */
 	@Override
 	public void close() {
@@ -382,26 +390,40 @@ public final class LeaderElection implements AutoCloseable {
 		this.thread.retire();
 		LeadershipLease held = this.lease;
 		Thread listening = this.notifying;
-		if (held == null || listening == Thread.currentThread()) {
+		if (held == null) {
+			return;
+		}
+		// This term is over even if start() is called before the next check.
+		held.resign();
+		if (listening == Thread.currentThread()) {
+			Runnable cancel = this.losses.after(CLOSE_NANOS, () -> stopWaiting(held));
+			var ignored = held.released().thenRun(cancel);
 			return;
 		}
 		try {
 			boolean returns = listening == null || !DaemonThreads.isExiting(listening);
-			if (returns && !this.thread.await(held.released(), CLOSE_NANOS) && this.notifying != null) {
-				logger.warn(
-						"A listener of election '{}' is still running {} s after the end of this leadership:"
-								+ " the lock is released, and another instance may lead",
-						name(), TimeUnit.NANOSECONDS.toSeconds(CLOSE_NANOS));
+			if (returns) {
+				this.thread.await(held.released(), CLOSE_NANOS);
 			}
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
 		finally {
-			// The application does not wait for a listener.
-			if (!this.lingering || this.notifying != null) {
-				held.end();
-			}
+			stopWaiting(held);
+		}
+	}
+
+	private void stopWaiting(LeadershipLease held) {
+		if (this.notifying != null && this.thread.nanos() - this.closedBy >= 0) {
+			logger.warn(
+					"A listener of election '{}' is still running {} s after the end of this leadership:"
+							+ " another instance may lead before it returns",
+					name(), TimeUnit.NANOSECONDS.toSeconds(CLOSE_NANOS));
+		}
+		// The application does not wait for a listener.
+		if (!this.lingering || this.notifying != null) {
+			held.end();
 		}
 	}
 

@@ -53,6 +53,8 @@ final class LeadershipLease implements LockLease, LeaseHooks {
 
 	private volatile @Nullable LockLostEvent loss;
 
+	private volatile boolean resigned;
+
 	private final CompletableFuture<Void> released = new CompletableFuture<>();
 
 	/** The threads with calls in progress under this lease. */
@@ -71,6 +73,15 @@ final class LeadershipLease implements LockLease, LeaseHooks {
 	/** Returns the lease of the election. */
 	LockLease lock() {
 		return this.lock;
+	}
+
+	/** Ends the leadership, but keeps its lock. */
+	void resign() {
+		this.resigned = true;
+	}
+
+	boolean leads() {
+		return !this.resigned && isValid();
 	}
 
 	/** Records that the current thread uses this lease until the scope is closed. */

@@ -428,6 +428,40 @@ class LeaderElectionTests {
 			.satisfies((time) -> assertThat(time).isLessThan(Duration.ofSeconds(9)));
 	}
 
+	@Test
+	void listenerThatClosesAndRestartsTheElectionStepsDown() {
+		LeaderElection first = leader();
+		first.onChange((event) -> {
+			if (event.leads()) {
+				first.close();
+				first.start();
+			}
+		});
+		awaitSuccessorOf(first);
+	}
+
+	@Test
+	void listenerThatClosesTheElectionStepsDownEvenIfItNeverReturns() {
+		LeaderElection first = leader();
+		CompletableFuture<Void> work = new CompletableFuture<>();
+		first.onChange((event) -> {
+			first.close();
+			work.join();
+		});
+		try {
+			awaitSuccessorOf(first);
+		}
+		finally {
+			work.complete(null);
+		}
+	}
+
+	private void awaitSuccessorOf(LeaderElection former) {
+		Awaitility.await("the next leader")
+			.atMost(Duration.ofSeconds(30))
+			.until(() -> leaders().stream().anyMatch((election) -> election != former));
+	}
+
 	/** Its lease outlasts a pause of this JVM, and the test must outlast the lease. */
 	@Test
 	@Tag("proof")
