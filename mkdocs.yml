@@ -99,6 +99,7 @@ nav:
       - reference/properties.md
       - reference/annotation.md
       - reference/jobs.md
+      - reference/leader.md
       - reference/transactions.md
       - reference/idempotency.md
       - reference/asynchronous.md

@@ -599,6 +599,7 @@ public final class dev.distributedlock.leader.LeaderElection implements java.lan
   public java.util.Optional<dev.distributedlock.LockContext$Scope> attach();
   public java.util.OptionalLong term();
   public void close();
+  public void listenerFailed(java.lang.Throwable);
   public void start();
   public void stepDown();
 }

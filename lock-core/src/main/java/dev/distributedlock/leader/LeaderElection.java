@@ -35,6 +35,7 @@ import dev.distributedlock.internal.Internal;
 import dev.distributedlock.internal.call.CallContext;
 import dev.distributedlock.internal.concurrent.DaemonThreads;
 import dev.distributedlock.internal.concurrent.Futures;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.internal.concurrent.TimerThread;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -86,6 +87,11 @@ public final class LeaderElection implements AutoCloseable {
 
 	/** This instance has just resigned, and lets the others acquire the lock first. */
 	private boolean yielding;
+
+	private final ResignationBackoff backoff = new ResignationBackoff();
+
+	/** Cancels the check that waits for calls in progress. */
+	private Runnable stopPolling = Timeline.NO_TASK;
 
 	private boolean announced;
 
@@ -158,6 +164,10 @@ public final class LeaderElection implements AutoCloseable {
 	 * interrupted. It can detect the end of the leadership with {@link #isLeader()}, or
 	 * with {@link LockLease#onLost} of {@link LockContext#current()}. This instance
 	 * cannot lead again until the listener returns.
+	 * <p>
+	 * If a listener throws while this instance leads, the other listeners are still
+	 * called. Then this instance resigns, and rejoins after the other instances. If
+	 * failures repeat, it leads for longer each time before it resigns, up to a minute.
 	 * @param listener the listener
 	 * @return this
 	 */
@@ -235,6 +245,7 @@ public final class LeaderElection implements AutoCloseable {
 			if (!this.announced) {
 				logger.info("This instance leads '{}' in term {}", name(), leading.token());
 				this.announced = true;
+				this.backoff.termBegan(this.thread.nanos());
 			}
 			// A listener may do the work of the leader and then close the registry, which
 			// does not wait for the sections held by the closing thread.
@@ -243,6 +254,9 @@ public final class LeaderElection implements AutoCloseable {
 				while (this.notified < this.listeners.size() && leadership() == leading) {
 					publish(this.notified++, leading, /* leads= */ true);
 				}
+			}
+			if (this.backoff.isDue(this.thread.nanos())) {
+				leading.resign();
 			}
 		}
 		LeadershipLease held = this.lease;
@@ -320,9 +334,11 @@ public final class LeaderElection implements AutoCloseable {
 			this.announced = false;
 		}
 		// Calls in progress may finish now that the listeners have been notified.
-		if (former.isValid() && former.isUsedBeside(this.closing)
-				&& (this.lingering || this.thread.nanos() - this.closedBy < 0)) {
-			this.thread.after(SOON_NANOS, this::check);
+		if (former.isValid() && former.isUsedBeside(this.candidate ? null : this.closing)
+				&& (this.candidate || this.lingering || this.thread.nanos() - this.closedBy < 0)) {
+			// Otherwise, each periodic check would start another series of checks.
+			this.stopPolling.run();
+			this.stopPolling = this.thread.after(SOON_NANOS, this::check);
 			return;
 		}
 		if (this.candidate && former.isValid()) {
@@ -345,9 +361,25 @@ public final class LeaderElection implements AutoCloseable {
 		// Even an Error must not keep the lock from being released: it would be renewed,
 		// and no instance would lead.
 		catch (Throwable ex) {
-			logger.warn("A listener of election '{}' failed", name(), ex);
+			listenerFailed(ex);
 		}
 		this.notifying = null;
+	}
+
+	/**
+	 * Handles the failure of a listener. A listener that passes events on to others calls
+	 * this for each of their failures, on the election's thread.
+	 * @param failure what the listener has thrown
+	 * @hidden
+	 */
+	@Internal
+	public void listenerFailed(Throwable failure) {
+		boolean leads = isLeader();
+		if (leads) {
+			this.backoff.listenerFailed(this.thread.nanos());
+		}
+		logger.warn("A listener of election '{}' failed{}", name(),
+				leads ? ": this instance will resign and rejoin" : "", failure);
 	}
 
 	/**

@@ -50,7 +50,7 @@ final class LeaderElectionLifecycle implements SmartLifecycle {
 			// The elections of a parent context stay active until that context stops.
 			Collection<LeaderElection> own = this.context.getBeansOfType(LeaderElection.class).values();
 			this.joined = this.elections.stream().filter(own::contains).toList();
-			this.joined.forEach((election) -> election.onChange(this.context::publishEvent));
+			this.joined.forEach((election) -> election.onChange(new LeadershipPublisher(election, this.context)));
 		}
 		this.joined.forEach(LeaderElection::start);
 	}
