@@ -15,13 +15,9 @@
  */
 package dev.distributedlock.autoconfigure.leader;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.util.Collection;
-import java.util.Objects;
+import java.util.List;
 import java.util.function.Consumer;
 
-import dev.distributedlock.internal.Safeguard;
 import dev.distributedlock.leader.LeaderElection;
 import dev.distributedlock.leader.LeadershipEvent;
 
@@ -29,10 +25,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
-import org.springframework.context.event.AbstractApplicationEventMulticaster;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.context.support.AbstractApplicationContext;
-import org.springframework.core.ResolvableType;
 
 /**
  * Publishes the events of an election to each event listener of the application, even if
@@ -43,12 +37,9 @@ final class LeadershipPublisher implements Consumer<LeadershipEvent> {
 	/*-
 	 * publishEvent() ends at the first exception, so a failing observer would keep a later listener
 	 * from starting the leader's work, or from stopping it. An error handler on the multicaster would
-	 * affect all events of the application. This class therefore calls the multicaster's protected
-	 * methods for one listener at a time. A custom or asynchronous multicaster is left alone.
+	 * affect all events of the application. This class therefore uses its own multicaster, with the
+	 * listeners of the context. A multicaster that the application has defined is left alone.
 	 */
-
-	private final Safeguard isolation = new Safeguard(
-			"A failing listener keeps later ones from receiving a LeadershipEvent");
 
 	private final LeaderElection election;
 
@@ -63,7 +54,9 @@ final class LeadershipPublisher implements Consumer<LeadershipEvent> {
 	public void accept(LeadershipEvent change) {
 		ApplicationEvent event = new PayloadApplicationEvent<>(this.context, change);
 		ApplicationContext next = this.context;
-		while (next != null && tryPublishToEach(next, event)) {
+		while (next instanceof AbstractApplicationContext known && known.isActive()
+				&& !known.containsBeanDefinition(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME)) {
+			publishToEach(known, event);
 			next = next.getParent();
 		}
 		if (next != null) {
@@ -71,39 +64,14 @@ final class LeadershipPublisher implements Consumer<LeadershipEvent> {
 		}
 	}
 
-	private boolean tryPublishToEach(ApplicationContext target, ApplicationEvent event) {
-		Object multicaster = (target instanceof AbstractApplicationContext known && known.isActive())
-				? known.getBeanFactory()
-					.getSingleton(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME)
-				: null;
-		if (multicaster == null || multicaster.getClass() != SimpleApplicationEventMulticaster.class) {
-			return false;
+	private void publishToEach(AbstractApplicationContext target, ApplicationEvent event) {
+		SimpleApplicationEventMulticaster multicaster = new SimpleApplicationEventMulticaster(target.getBeanFactory());
+		multicaster.setErrorHandler(this.election::listenerFailed);
+		List.copyOf(target.getApplicationListeners()).forEach(multicaster::addApplicationListener);
+		for (String name : target.getBeanNamesForType(ApplicationListener.class, true, false)) {
+			multicaster.addApplicationListenerBean(name);
 		}
-		try {
-			Method executor = SimpleApplicationEventMulticaster.class.getDeclaredMethod("getTaskExecutor");
-			Method listeners = AbstractApplicationEventMulticaster.class.getDeclaredMethod("getApplicationListeners",
-					ApplicationEvent.class, ResolvableType.class);
-			Method call = SimpleApplicationEventMulticaster.class.getDeclaredMethod("invokeListener",
-					ApplicationListener.class, ApplicationEvent.class);
-			Method.setAccessible(new Method[] { executor, listeners, call }, true);
-			if (executor.invoke(multicaster) != null) {
-				return false;
-			}
-			Object matching = listeners.invoke(multicaster, event, ResolvableType.forInstance(event));
-			for (Object listener : (Collection<?>) Objects.requireNonNull(matching)) {
-				try {
-					call.invoke(multicaster, listener, event);
-				}
-				catch (InvocationTargetException ex) {
-					this.election.listenerFailed(ex.getTargetException());
-				}
-			}
-			return true;
-		}
-		catch (ReflectiveOperationException | RuntimeException | LinkageError ex) {
-			this.isolation.failed(ex);
-			return false;
-		}
+		multicaster.multicastEvent(event);
 	}
 
 }

@@ -23,10 +23,14 @@ import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguratio
 import dev.distributedlock.leader.LeadershipEvent;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.core.annotation.Order;
@@ -67,10 +71,33 @@ class LeadershipPublisherTests {
 				.until(() -> context.getBean(Worker.class).thread.startsWith("events-")));
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void listenerBeanIsNotifiedOnce(boolean lazy) {
+		this.runner.withBean("listener", ListenerBean.class, ListenerBean::new, (bean) -> bean.setLazyInit(lazy))
+			.withUserConfiguration(Observer.class)
+			.run((context) -> {
+				List<Boolean> events = context.getBean(ListenerBean.class).events;
+				Awaitility.await("the second term").until(() -> events.size() >= 3);
+				assertThat(events).startsWith(true, false, true);
+			});
+	}
+
 	private void assertThatASecondTermBegins(ApplicationContext context) {
 		List<Boolean> events = context.getBean(Worker.class).events;
 		Awaitility.await("the second term").until(() -> events.size() >= 3);
 		assertThat(events).startsWith(true, false, true);
+	}
+
+	static class ListenerBean implements ApplicationListener<PayloadApplicationEvent<LeadershipEvent>> {
+
+		private final List<Boolean> events = new CopyOnWriteArrayList<>();
+
+		@Override
+		public void onApplicationEvent(PayloadApplicationEvent<LeadershipEvent> event) {
+			this.events.add(event.getPayload().leads());
+		}
+
 	}
 
 	static class Observer {
