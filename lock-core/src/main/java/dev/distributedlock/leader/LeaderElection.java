@@ -46,10 +46,11 @@ import org.slf4j.LoggerFactory;
  * the other instances wait for that lock. One of them takes over immediately after the
  * leader is closed, or when the lease expires after a crash.
  * <p>
- * Call {@link #isLeader()} before each step that only the leader may take. <b>Not
- * guaranteed:</b> a leader that is paused between this check and the step may run it in
- * parallel with its successor. Where that would do harm, pass the {@link #term()} to the
- * resource as a fencing token.
+ * Run each step that only the leader may take in the scope of {@link #attach()}. The next
+ * leader does not wait for a step that has only checked {@link #isLeader()}. <b>Not
+ * guaranteed:</b> a leader that is paused during a step may run it in parallel with its
+ * successor. Where that would do harm, pass the {@link #term()} to the resource as a
+ * fencing token.
  * <p>
  * Thread-safe. Listeners are called on the election's own thread, with events that
  * alternate between gaining and losing leadership.

@@ -21,9 +21,11 @@ public class PriceFeed {
 
 	@Scheduled(fixedDelay = 1, timeUnit = TimeUnit.SECONDS)
 	public void read() {
-		if (this.leader.isLeader()) {
-			this.prices++;
-		}
+		this.leader.attach().ifPresent((step) -> {
+			try (step) {
+				this.prices++;
+			}
+		});
 	}
 
 	public int prices() {
