@@ -186,6 +186,9 @@ public final class LockRecord {
 			// first.
 			this.queue.enlist(asking);
 		}
+		else if (!command.waiting() && admits(asking)) {
+			this.queue.askedBy(address, time.now());
+		}
 		List<Granted> granted = grantQueued(time);
 		// The result of the attempt already reports this grant.
 		granted.removeIf((grant) -> grant.holder().owner().equals(command.owner()));

@@ -39,7 +39,7 @@ public final class RecordQueue {
 	 */
 
 	/** The time after which an instance that does not retry is considered dead. */
-	private static final long SILENT_AFTER = LockRecord.CLAIM;
+	public static final long SILENT_AFTER = LockRecord.CLAIM;
 
 	/** The time after which a waiter that does not retry is removed. */
 	public static final long FORGET_AFTER = TimeUnit.SECONDS.toMicros(10);
@@ -71,12 +71,21 @@ public final class RecordQueue {
 	 * Returns the first waiter, after removing those in front that have stopped retrying.
 	 */
 	@Nullable RecordWaiter first(long now) {
+		return first(now, /* asking= */ null);
+	}
+
+	/** Removes the dead waiters in front, because an instance asks without waiting. */
+	void askedBy(String address, long now) {
+		first(now, address);
+	}
+
+	private @Nullable RecordWaiter first(long now, @Nullable String asking) {
 		while (!this.waiters.isEmpty()) {
 			RecordWaiter first = this.waiters.values().iterator().next();
 			if (isForgotten(first, now)) {
 				remove(first.owner());
 			}
-			else if (isSilent(first.address(), now)) {
+			else if (isSilent(first.address(), now, asking)) {
 				leave(first.address());
 			}
 			else {
@@ -86,8 +95,8 @@ public final class RecordQueue {
 		return null;
 	}
 
-	private boolean isSilent(String address, long now) {
-		boolean othersAsk = false;
+	private boolean isSilent(String address, long now, @Nullable String asking) {
+		boolean othersAsk = asking != null && !asking.equals(address);
 		for (RecordWaiter waiter : this.waiters.values()) {
 			if (now - waiter.seen() < SILENT_AFTER) {
 				if (waiter.address().equals(address)) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 
+import dev.distributedlock.LockRequest;
 import dev.distributedlock.internal.Internal;
 
 /**
@@ -27,7 +28,8 @@ import dev.distributedlock.internal.Internal;
  * Waiters write a heartbeat about once a second, which is wasted while a holder keeps the
  * lock for a long time, as a leader does. A lock is <em>quiet</em> from when each holder
  * has held it for two seconds until a lease is about to end. Waiters that have died in
- * the meantime are detected when the lock changes hands.
+ * the meantime are detected when the lock changes hands. A lock with room for another
+ * holder is never quiet, because a dead waiter would keep that holder out.
  */
 @Internal
 public final class WaiterLiveness {
@@ -82,11 +84,15 @@ public final class WaiterLiveness {
 			long now) {
 		long from = NEVER;
 		long until = now;
+		int count = 0;
+		int limit = LockRequest.SHARED;
 		for (RecordHolder holder : holders) {
+			count += holder.count();
+			limit = Math.min(limit, holder.maxHolders());
 			from = Math.max(from, holder.since() + QUIET_AFTER);
 			until = Math.min(until, holder.until() - Math.min(leases.applyAsLong(holder) / 2, MARGIN));
 		}
-		return (from != NEVER && from <= until && waiters <= MAX_WAITERS) ? until : NEVER;
+		return (count >= limit && from <= until && waiters <= MAX_WAITERS) ? until : NEVER;
 	}
 
 }

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.record.RecordCommand.Kind;
@@ -197,6 +198,21 @@ final class RecordSnapshot {
 			.mapToLong(Stamp::version)
 			.max()
 			.orElse(0);
+	}
+
+	/**
+	 * Returns the instances whose waiters have stopped retrying behind shared holders.
+	 */
+	Set<String> silentInstances(long now) {
+		if (this.holders.stream().anyMatch(RecordHolder::isExclusive)) {
+			return Set.of();
+		}
+		List<RecordWaiter> queue = waiters(now);
+		Set<String> silent = queue.stream().map(RecordWaiter::address).collect(Collectors.toCollection(HashSet::new));
+		queue.stream()
+			.filter((waiter) -> now - waiter.seen() < RecordQueue.SILENT_AFTER)
+			.forEach((waiter) -> silent.remove(waiter.address()));
+		return silent;
 	}
 
 	boolean hasOpenRoom() {

@@ -58,7 +58,8 @@ final class Tickets {
 	 *
 	 * Dead instances. Their tickets are admitted like any other, and the first one blocks the
 	 * lock until its claim expires. Live instances rewrite a ticket in the meantime, so the
-	 * instance that ends an expired lease removes all tickets of those that have not.
+	 * instance that ends an expired lease removes all tickets of those that have not. Behind
+	 * readers, no lease expires, so a silent waiter in the record causes the same check.
 	 */
 
 	/** The number of exclusive waiters in a record whose room is open. */
@@ -203,13 +204,15 @@ final class Tickets {
 
 	/**
 	 * Returns a version after which each live instance has written a ticket, if a lease
-	 * has expired; otherwise 0. A short lease expires before all of them have done so.
+	 * has expired or a waiter is silent; otherwise 0. A short lease expires before all of
+	 * them have done so.
 	 */
 	private long versionOfLiveTickets(RecordSnapshot seen, long now) {
 		long version = seen.versionOfExpiredLease(now);
 		Map.Entry<Long, Long> earlier = this.versions.floorEntry(now - RecordSnapshot.ASKED_WITHIN);
-		boolean expired = seen.lock().holders().stream().anyMatch((holder) -> holder.isOver(now));
-		return (version == 0 && expired && earlier != null) ? earlier.getValue() : version;
+		boolean died = seen.lock().holders().stream().anyMatch((holder) -> holder.isOver(now))
+				|| !seen.silentInstances(now).isEmpty();
+		return (version == 0 && died && earlier != null) ? earlier.getValue() : version;
 	}
 
 	private boolean isOwn(RecordWaiter waiter) {
@@ -360,6 +363,7 @@ final class Tickets {
 		this.inspected |= visit.limit() == INSPECTED;
 		forgetView();
 		Set<String> alive = alive(view, (visit.limit() == INSPECTED) ? versionOfLiveTickets(seen, now) : 0);
+		alive.removeAll(seen.silentInstances(now));
 		boolean complete = view.first().size() < visit.limit();
 		for (Ticket ticket : view.first()) {
 			String owner = StoredNames.unescape(ticket.owner());

@@ -203,6 +203,9 @@ final class NaiveLocks {
 			wait.session = session;
 			wait.seen = this.now;
 		}
+		if (!attempt.waiting() && admits(attempt)) {
+			first(key, session);
+		}
 		grantQueued(key);
 		this.decisions.granted().removeIf((grant) -> grant.key().equals(key) && grant.owner().equals(attempt.owner()));
 		held = holder(key, attempt.owner(), LockStore.ANY_GRANT);
@@ -297,6 +300,10 @@ final class NaiveLocks {
 	 * and an instance that does not ask although others do loses all its places.
 	 */
 	private @Nullable Wait first(LockKey key) {
+		return first(key, null);
+	}
+
+	private @Nullable Wait first(LockKey key, @Nullable UUID trying) {
 		List<Wait> queue = this.waits.stream().filter((wait) -> wait.attempt.key().equals(key)).toList();
 		if (queue.isEmpty()) {
 			return null;
@@ -309,13 +316,14 @@ final class NaiveLocks {
 		if (this.now - first.seen > 10_000) {
 			this.waits.remove(first);
 		}
-		else if (!asking.isEmpty() && !asking.contains(first.session)) {
+		else if ((!asking.isEmpty() || (trying != null && !trying.equals(first.session)))
+				&& !asking.contains(first.session)) {
 			this.waits.removeIf((wait) -> queue.contains(wait) && wait.session.equals(first.session));
 		}
 		else {
 			return first;
 		}
-		return first(key);
+		return first(key, trying);
 	}
 
 	private @Nullable Wait waiter(LockKey key, String owner) {

@@ -75,7 +75,7 @@ class PlantedBugsInTheLogTests {
 				new PlantedBug("waiters are never forgotten", "state.RecordQueue",
 						"now - waiter.seen() > FORGET_AFTER;", "false;"),
 				new PlantedBug("a dead instance has a turn for each of its waiters", "state.RecordQueue",
-						"isSilent(first.address(), now)", "false"),
+						"isSilent(first.address(), now, asking)", "false"),
 				new PlantedBug("an instance counts as dead when nobody asks", "state.RecordQueue", "return othersAsk;",
 						"return true;"),
 				new PlantedBug("a renewal shortens a lease", "state.RecordHolder",

@@ -22,6 +22,7 @@ import java.util.stream.LongStream;
 
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.record.SimulatedCallers.Caller;
 import dev.distributedlock.store.record.SimulatedCallers.Instance;
 import org.junit.jupiter.api.Tag;
@@ -70,7 +71,7 @@ class ManyWaitersTests {
 		assertThat(this.world.tickets).isEmpty();
 	}
 
-	/** A section takes at least its work and one round trip, 15.5 ms. */
+	/** A section takes at least its work and two round trips, 26 ms. */
 	@ParameterizedTest
 	@ValueSource(ints = { 8, 32, 64 })
 	void costOfASectionDoesNotGrowWithTheNumberOfInstances(int count) {
@@ -85,9 +86,10 @@ class ManyWaitersTests {
 		this.world.advance(Duration.ofSeconds(5));
 
 		int sections = this.callers.served.size();
-		assertThat(sections).isGreaterThan(300);
-		assertThat((double) this.world.requests / sections).isLessThan(4.5);
-		assertThat(this.world.bytes / sections).isLessThan(5_000);
+		assertThat(sections).isGreaterThan(185);
+		// In addition, each instance that waits for long polls about once a second.
+		assertThat((this.world.requests - 5.0 * count) / sections).isLessThan(4.75);
+		assertThat(this.world.bytes / sections).isLessThan(5_600);
 		assertThat(instances).allSatisfy((instance) -> assertThat(instance.turns).isGreaterThan(sections / count - 2));
 		assertThat(this.callers.failures).isZero();
 		assertThat(this.callers.violations).isEmpty();
@@ -215,6 +217,72 @@ class ManyWaitersTests {
 		holder.end();
 		this.world.advance(Duration.ofSeconds(7));
 		assertThat(this.callers.served).containsAll(waiters.subList(20, 23));
+	}
+
+	/** Nothing notifies the caller, so it needs up to a second for its next attempt. */
+	@ParameterizedTest
+	@CsvSource({ "true, 1, 1", "true, 1, 40", "true, 2, 1", "true, 20, 1", "false, 1, 40", "false, 20, 1" })
+	void deadWritersDoNotKeepOutCallersThatCanJoinTheHolder(boolean rooms, int dead, int writersOfEach) {
+		for (int seed = 0; seed < 6; seed++) {
+			int maxHolders = (seed % 2 == 0) ? LockRequest.SHARED : 3;
+			Caller next = holdBeforeDeadWriters(start(seed, rooms, 2 + dead), maxHolders, writersOfEach)
+				.call(maxHolders, WORK);
+			this.world.advance(Duration.ofMillis(4_200));
+			assertThat(this.callers.served).as("seed " + seed).hasSize(2).endsWith(next);
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, 1, 1, 3500", "true, 1, 40, 3500", "true, 20, 1, 7000", "false, 20, 1, 3500" })
+	void deadWritersDoNotKeepOutReadersThatDoNotWait(boolean rooms, int dead, int writersOfEach, int millis) {
+		Instance reading = holdBeforeDeadWriters(start(1, rooms, 2 + dead), LockRequest.SHARED, writersOfEach);
+		long killedAt = this.world.nanos();
+		for (int i = 0; this.world.await(reading.store.acquire(readOnce(i))) instanceof Denied; i++) {
+			assertThat(Duration.ofNanos(this.world.nanos() - killedAt)).isLessThan(Duration.ofMillis(millis));
+			this.world.advance(Duration.ofMillis(200));
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 2, 4 })
+	void liveWritersKeepTheirPlacesBehindALongReaderAndDeadWriters(int dead) {
+		List<Instance> instances = start(1, true, 10);
+		Caller export = instances.get(0).call(LockRequest.SHARED, SimulatedCallers.FOREVER);
+		this.world.advance(Duration.ofMillis(50));
+		List<Caller> writers = queue(instances.subList(2, 10), WORK);
+		instances.subList(2, 2 + dead).forEach(Instance::kill);
+		for (int i = 0; i < 150; i++) {
+			assertThat(this.world.await(instances.get(1).store.acquire(readOnce(i)))).isInstanceOf(Denied.class);
+			this.world.advance(Duration.ofMillis(200));
+		}
+		export.end();
+		this.world.advance(Duration.ofSeconds(1));
+		assertThat(this.callers.served.stream().skip(1)).containsExactlyElementsOf(writers.subList(dead, 8));
+	}
+
+	private static AcquireCommand readOnce(int number) {
+		return new AcquireCommand(SimulatedCallers.KEY, "reader-" + number, "shop", SimulatedCallers.LEASE, false, 1,
+				LockRequest.SHARED);
+	}
+
+	/** The first instance holds the lock, the second is returned, and the others die. */
+	private Instance holdBeforeDeadWriters(List<Instance> instances, int maxHolders, int writersOfEach) {
+		instances.get(0).call(maxHolders, SimulatedCallers.FOREVER);
+		this.world.advance(Duration.ofMillis(50));
+		List<Instance> dead = instances.subList(2, instances.size());
+		LongStream.range(0, writersOfEach).forEach((writer) -> queue(dead, WORK));
+		this.world.advance(Duration.ofSeconds(5));
+		dead.forEach(Instance::kill);
+		return instances.get(1);
+	}
+
+	@Test
+	void waitersWriteNothingWhileAllPermitsAreTaken() {
+		start(1, true, 6).forEach((instance) -> instance.call(2, SimulatedCallers.FOREVER));
+		this.world.advance(Duration.ofSeconds(5));
+		this.world.writes = 0;
+		this.world.advance(Duration.ofSeconds(30));
+		assertThat(this.world.writes).as("the renewals of both holders").isLessThan(40);
 	}
 
 	@Test
