@@ -18,6 +18,7 @@ package dev.distributedlock.engine;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -129,7 +130,7 @@ final class PendingReleases {
 	}
 
 	Collection<Release> all() {
-		return this.releases.values();
+		return Collections.unmodifiableCollection(this.releases.values());
 	}
 
 	/** Releases a bid. */
@@ -195,6 +196,11 @@ final class PendingReleases {
 				release.start(now, effects);
 			}
 		});
+	}
+
+	/** Drops the releases that a shutdown does not wait for. */
+	synchronized void forgetSettled(long now) {
+		all().stream().filter((release) -> release.isSettled(now)).forEach(Release::forget);
 	}
 
 	/** Runs an event under the monitor, and then its effects. */

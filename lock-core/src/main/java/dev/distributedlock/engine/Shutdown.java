@@ -122,7 +122,7 @@ final class Shutdown {
 			waitUntil(this::isSettled, this.commandTimeout);
 			warnOfUnreleased(left);
 			this.gateway.close();
-			this.pendingReleases.all().removeIf((release) -> release.isSettled(this.time.nanos()));
+			this.pendingReleases.forgetSettled(this.time.nanos());
 		}
 		finally {
 			this.locks.sections().forEach((section) -> section.leases().forEach(DefaultLockLease::forgetThread));

@@ -102,4 +102,28 @@ class ShutdownRaceTests {
 		assertThat(this.store.size()).isZero();
 	}
 
+	/** The store is unavailable for longer than a lease, so releases pile up. */
+	@Test
+	void responseAfterTheShutdownSendsNoReleaseThatWasDropped() {
+		this.line.always(Operation.ACQUIRE, Fault.REQUEST_LOST);
+		this.line.always(Operation.RELEASE, Fault.REPLY_HELD_BACK);
+		for (int i = 0; i < 20; i++) {
+			assertThat(this.registry
+				.acquireAsync(LockRequest.of("orders", i).waitTime(Duration.ZERO).leaseTime(Duration.ofSeconds(1))))
+				.failsWithin(Duration.ofSeconds(10));
+		}
+		this.line.always(Operation.RELEASE, Fault.REQUEST_LOST);
+		long before = this.line.count(Operation.RELEASE);
+		CompletableFuture<Void> shutdown = CompletableFuture.runAsync(this.registry::close);
+		Awaitility.await("the last retries").until(() -> this.line.count(Operation.RELEASE) >= before + 20);
+		this.registries.time.advance(Duration.ofMillis(1_100));
+		assertThat(shutdown).succeedsWithin(Duration.ofSeconds(10));
+		this.registries.time.advance(Duration.ofSeconds(3));
+		long releases = this.line.count(Operation.RELEASE);
+
+		assertThat(CompletableFuture.runAsync(this.line::deliver)).succeedsWithin(Duration.ofSeconds(10));
+
+		assertThat(this.line.count(Operation.RELEASE)).isEqualTo(releases);
+	}
+
 }
