@@ -320,9 +320,24 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 		return open;
 	}
 
+	private boolean markClosed(boolean used) {
+		if (used) {
+			return markClosed();
+		}
+		// One step, because the heartbeat ends a section whose leases are closed, and
+		// would keep the lock for its minimum hold time.
+		synchronized (this.lock) {
+			boolean open = markClosed();
+			if (open) {
+				this.section.unused(this, this.time.nanos());
+			}
+			return open;
+		}
+	}
+
 	private void close(boolean used) {
-		if (markClosed()) {
-			if (end(used)) {
+		if (markClosed(used)) {
+			if (end()) {
 				this.section.awaitRelease(this.policy.timeout);
 				this.section.publishEnd(/* here= */ true);
 			}
@@ -343,12 +358,12 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 	}
 
 	private CompletionStage<Void> closeAsync(boolean used) {
-		if (!markClosed()) {
+		if (!markClosed(used)) {
 			return CompletableFuture.completedFuture(null);
 		}
 		// Subsequent code on this thread no longer runs under the lock.
 		CallContext.detach(this);
-		boolean last = end(used);
+		boolean last = end();
 		CompletableFuture<Void> result = new CompletableFuture<>();
 		if (last && !this.section.released.isDone()) {
 			// Listeners may block, so the thread that delivers the response must not call
@@ -381,7 +396,7 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 	}
 
 	/** Returns whether this was the last lease of its section, which then ends. */
-	private boolean end(boolean used) {
+	private boolean end() {
 		Thread holder = this.acquirer;
 		endScope();
 		if (holder != null && holder != Thread.currentThread()) {
@@ -390,9 +405,6 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 		}
 		boolean[] last = new boolean[1];
 		this.lock.dispatch((now, effects) -> {
-			if (!used) {
-				this.section.unused(this, now);
-			}
 			last[0] = this.section.allClosed();
 			if (last[0]) {
 				this.section.closing = true;

@@ -99,6 +99,8 @@ class LocalLockInterleavingTests {
 		add(options, gate, two, List.of(List.of(new Call("close", 0)), List.of(new Call("leave", 1))));
 		add(options, gate, two,
 				List.of(List.of(new Call("close", 0)), List.of(new Call("leave", 1), new Call("join", 2))));
+		add(options, gate, List.of(new Call("join", Gate.KEEPER)),
+				List.of(List.of(new Call("releaseUnused", Gate.KEEPER)), List.of(new Call("heartbeat", Gate.KEEPER))));
 		return options;
 	}
 
@@ -131,9 +133,12 @@ class LocalLockInterleavingTests {
 
 	}
 
-	/** An engine with three callers and a store that answers immediately. */
+	/** An engine with four callers and a store that answers immediately. */
 	@Param(name = "caller", gen = IntGen.class, conf = "0:2")
 	public static class Gate {
+
+		/** The caller whose lock has a minimum hold time. */
+		static final int KEEPER = 3;
 
 		private static final LockKey KEY = LockKey.of("key");
 
@@ -150,7 +155,7 @@ class LocalLockInterleavingTests {
 		@SuppressWarnings("unused")
 		private final LocalLock instrumented = this.engine.newLock(KEY, KEY);
 
-		private final List<Waiter> callers = IntStream.range(0, 3).mapToObj((number) -> waiter()).toList();
+		private final List<Waiter> callers = IntStream.rangeClosed(0, KEEPER).mapToObj(Gate::waiter).toList();
 
 		private static Engine engine(LockStore store) {
 			Rejections rejections = new Rejections(LockKeyDisplay.PLAIN, "one", TIMEOUT);
@@ -163,13 +168,13 @@ class LocalLockInterleavingTests {
 					Runnable::run, Runnable::run, () -> "o");
 		}
 
-		private static Waiter waiter() {
+		private static Waiter waiter(int caller) {
 			LockRequest request = new LockRequest("key", KEY, LockOptions.NONE);
 			LockOptions options = LockOptions.builder()
 				.waitTime(TIMEOUT)
 				.leaseTime(Duration.ofMinutes(1))
 				.renew(false)
-				.holdAtLeast(Duration.ZERO)
+				.holdAtLeast((caller == KEEPER) ? TIMEOUT : Duration.ZERO)
 				.maxHold(Duration.ZERO)
 				.warnAfter(Duration.ZERO)
 				.build();
@@ -191,6 +196,22 @@ class LocalLockInterleavingTests {
 			DefaultLockLease lease = lease(this.callers.get(caller));
 			if (lease != null) {
 				lease.drop();
+			}
+		}
+
+		@Operation(params = "caller")
+		public void releaseUnused(int caller) {
+			DefaultLockLease lease = lease(this.callers.get(caller));
+			if (lease != null) {
+				lease.releaseUnusedAsync();
+			}
+		}
+
+		@Operation(params = "caller")
+		public void heartbeat(int caller) {
+			LocalLock lock = this.callers.get(caller).lock;
+			if (lock != null) {
+				lock.dispatch(lock::runDueWork);
 			}
 		}
 
