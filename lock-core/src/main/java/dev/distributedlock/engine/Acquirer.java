@@ -26,6 +26,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import dev.distributedlock.DistributedLockException;
+import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockOptions;
@@ -146,7 +147,9 @@ final class Acquirer implements LockBatches.Factory {
 		CompletableFuture<LockLease> result = tracer.traceAsync(List.of(request));
 		HeldLeases held = CallContext.heldWhileWaiting();
 		if (this.gate.tryPass()) {
-			acquire(waiter(call, 0), held, result);
+			Waiter waiter = waiter(call, 0);
+			waiter.emission = CallContext.withholding(call.key());
+			acquire(waiter, held, result);
 		}
 		else {
 			acquireAfterWakeUp(call, held, result);
@@ -280,7 +283,7 @@ final class Acquirer implements LockBatches.Factory {
 					() -> this.listeners.publishHere((listener) -> listener.waitEnded(request)));
 		}
 		if (outcome instanceof Rejected rejected) {
-			throw notAcquired(waiter, rejected.exception().get());
+			throw notAcquired(waiter, failure(waiter, rejected));
 		}
 		if (outcome instanceof Granted granted) {
 			if (deliver(granted.lease(), waiter.waited(this.time.nanos()))) {
@@ -292,6 +295,15 @@ final class Acquirer implements LockBatches.Factory {
 			throw notAcquired(waiter, this.rejections.expired(request));
 		}
 		return null;
+	}
+
+	// An asynchronous call is not rejected before its wait has ended, because a stream
+	// that has emitted its last element completes without further demand.
+	private DistributedLockException failure(Waiter waiter, Rejected rejected) {
+		DistributedLockException failure = rejected.exception().get();
+		boolean timedOut = failure instanceof LockBusyException busy && busy.waitTime().isPresent();
+		return (timedOut && this.reentry.waitsForItself(waiter.call, waiter.emission))
+				? this.rejections.ownStream(waiter.request()) : failure;
 	}
 
 	/** Notifies listeners that the caller gets a lease, unless the lease has expired. */

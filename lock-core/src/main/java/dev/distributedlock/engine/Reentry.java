@@ -25,6 +25,7 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.internal.call.CallContext;
+import dev.distributedlock.internal.call.Emission;
 import dev.distributedlock.internal.concurrent.Timeline;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +56,9 @@ final class Reentry {
 	@Nullable DefaultLockLease reenter(ResolvedRequest call) {
 		CriticalSection section = held(call.request(), /* blocking= */ true);
 		if (section == null) {
+			if (waitsForItself(call, CallContext.withholding(call.key()))) {
+				throw this.rejections.ownStream(call.request());
+			}
 			return null;
 		}
 		DefaultLockLease nested = section.newLease(call.request().name());
@@ -108,6 +112,16 @@ final class Reentry {
 			}
 		});
 		return result;
+	}
+
+	/**
+	 * Returns whether a call waits for the lock of a stream that waits for the caller.
+	 * @param emission the signal during which the call was made
+	 */
+	boolean waitsForItself(ResolvedRequest call, @Nullable Emission emission) {
+		return emission != null && !call.triesOnce() && emission.isStalled()
+				&& emission.withheld(call.key()) instanceof DefaultLockLease lease && lease.belongsTo(this.locks)
+				&& lease.section().excludes(call.request());
 	}
 
 	private @Nullable CriticalSection held(LockRequest request, boolean blocking) {

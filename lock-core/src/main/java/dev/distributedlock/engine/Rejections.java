@@ -123,6 +123,15 @@ final class Rejections {
 				+ ": it would wait for itself. Acquire it in that mode in the first place, or release the shared lock first");
 	}
 
+	/**
+	 * Returns the exception for a caller that requests the lock of a stream it consumes.
+	 */
+	LockDeadlockException ownStream(LockRequest request) {
+		return new LockDeadlockException(lock(request) + " is held by the Flux or Flow whose element this caller is "
+				+ "processing, and that stream is waiting for the caller: it would wait for itself. Collect the elements "
+				+ "first, with collectList() or toList(), or make both calls inside one method that has this lock");
+	}
+
 	/** Returns the rejection for the caller that is chosen to break a deadlock. */
 	Rejected deadlock(LockRequest request, String callers) {
 		return new Rejected(() -> new LockDeadlockException(lock(request) + " not acquired because of a deadlock: "

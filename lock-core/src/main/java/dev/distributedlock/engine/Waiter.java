@@ -26,6 +26,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.WaitOutcome.Rejected;
+import dev.distributedlock.internal.call.Emission;
 import dev.distributedlock.internal.hook.HeldPool;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +78,11 @@ final class Waiter implements StoreGateway.Recipient {
 	 * none.
 	 */
 	@Nullable HeldPool pool;
+
+	/**
+	 * The signal during which an asynchronous call was made, if its stream has the key.
+	 */
+	@Nullable Emission emission;
 
 	/** Stops counting it as a web server thread; {@code null} if it is not counted. */
 	private @Nullable Runnable leaveServer;

@@ -24,7 +24,8 @@ import reactor.util.context.ContextView;
 
 /**
  * The locks that a reactive chain runs under, innermost first. The counterpart of
- * {@link dev.distributedlock.LockContext}, which does the same for threads.
+ * {@link dev.distributedlock.LockContext}, which does the same for threads. The leases of
+ * a locked method are visible to its own operators, not to those that its caller adds.
  *
  * <pre>{@code
  * Mono.deferContextual((context) -> write(FencingToken.of(ReactiveLockContext.leases(context).get(0))))

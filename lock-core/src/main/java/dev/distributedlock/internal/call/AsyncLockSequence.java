@@ -54,6 +54,9 @@ final class AsyncLockSequence {
 	/** The leases of the caller that can be re-entered, by key. */
 	private final Map<LockKey, List<LockLease>> outer = new HashMap<>();
 
+	/** The signals that the caller is processing, by the key that they withhold. */
+	private final Map<LockKey, Emission> emissions = new HashMap<>();
+
 	/** What the caller holds until this sequence has ended. */
 	private final HeldLeases held;
 
@@ -84,6 +87,7 @@ final class AsyncLockSequence {
 		this.user = user;
 		this.held = held;
 		for (LockRequest request : requests) {
+			this.emissions.computeIfAbsent(request.key(), CallContext::withholding);
 			List<LockLease> known = CallContext.leasesOf(request.key());
 			if (!known.isEmpty()) {
 				this.outer.put(request.key(), known.stream()
@@ -205,7 +209,8 @@ final class AsyncLockSequence {
 
 	/** Attaches the caller's leases to whichever thread runs this step. */
 	private CompletionStage<LockLease> attempt(LockRequest request, @Nullable Duration left) {
-		try (LockContext.Scope scope = CallContext.attachAll(this.outer.getOrDefault(request.key(), List.of()));
+		try (LockContext.Scope signal = CallContext.emit(this.emissions.get(request.key()));
+				LockContext.Scope scope = CallContext.attachAll(this.outer.getOrDefault(request.key(), List.of()));
 				LockContext.Scope wait = CallContext.holdWhileWaiting(held())) {
 			return this.sequence.send(request, (registry) -> (left != null) ? registry.acquireAsync(request, left)
 					: registry.acquireAsync(request));

@@ -69,12 +69,22 @@ public final class CallContext {
 	}
 
 	/**
-	 * Returns the leases of the current thread without listing them yet.
+	 * Returns the leases that the current thread runs under.
+	 * @return the leases, innermost first
+	 */
+	public static List<LockLease> leases() {
+		Entry innermost = ThreadLeases.innermost();
+		return (innermost != null) ? innermost.leases(Entry::isVisible) : List.of();
+	}
+
+	/**
+	 * Returns the leases that stay held while the current thread blocks, without listing
+	 * them yet. They include those that an emission hides.
 	 * @return the leases, innermost first
 	 */
 	public static HeldLeases held() {
 		Entry innermost = ThreadLeases.innermost();
-		return (innermost != null) ? innermost::leases : HeldLeases.NONE;
+		return (innermost != null) ? () -> innermost.leases((entry) -> true) : HeldLeases.NONE;
 	}
 
 	/**
@@ -83,7 +93,7 @@ public final class CallContext {
 	 * @return {@code true} if it has exactly these leases
 	 */
 	public static boolean hasExactly(List<LockLease> leases) {
-		return leases.size() == ThreadLeases.size() && leases.equals(held().list());
+		return leases.size() == ThreadLeases.size() && leases.equals(leases());
 	}
 
 	/**
@@ -118,7 +128,29 @@ public final class CallContext {
 	 * @param lease the lease
 	 */
 	public static void detach(LockLease lease) {
-		entriesOf(lease).forEach(Entry::close);
+		ThreadLeases.allWithKey(lease.key()).stream().filter((entry) -> entry.lease == lease).forEach(Entry::close);
+	}
+
+	/**
+	 * Hides the current thread's leases for the keys that a stream withholds from its
+	 * caller. Leases that are added within the scope are not hidden.
+	 * @param emission the signal that the caller is about to process, or {@code null} to
+	 * hide nothing
+	 * @return a scope that must be closed once, by the current thread
+	 */
+	public static Scope emit(@Nullable Emission emission) {
+		return (emission != null) ? ThreadLeases.mask(emission) : () -> {
+		};
+	}
+
+	/**
+	 * Returns the signal that the current thread is processing, if its stream withholds a
+	 * key.
+	 * @param key the key
+	 * @return the emission, or {@code null} if there is none
+	 */
+	public static @Nullable Emission withholding(LockKey key) {
+		return ThreadLeases.withholding(key);
 	}
 
 	/**

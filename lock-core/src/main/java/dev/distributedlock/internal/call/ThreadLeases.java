@@ -40,6 +40,10 @@ import org.slf4j.MDC;
  *
  * The index is dropped during each change. If the change fails for lack of memory or stack
  * space, the next search rebuilds the index instead of trusting a partial update.
+ *
+ * While the thread passes a signal of a locked stream to its caller, a mask hides the earlier
+ * entries for the keys of that stream. They stay linked, because the stream's work continues
+ * afterwards, and because a deadlock can involve them.
  */
 final class ThreadLeases {
 
@@ -57,16 +61,24 @@ final class ThreadLeases {
 	/** The entries of each key, outermost first. Guarded by the monitor. */
 	private @Nullable Map<LockKey, List<Entry>> index;
 
+	/** The innermost mask. Only the thread itself uses it. */
+	private @Nullable Mask mask;
+
 	private ThreadLeases() {
 	}
 
-	/** Makes a lease the innermost one of the current thread. */
-	static Entry add(LockLease lease, boolean acquired) {
+	private static ThreadLeases current() {
 		ThreadLeases leases = CURRENT.get();
 		if (leases == null) {
 			leases = new ThreadLeases();
 			CURRENT.set(leases);
 		}
+		return leases;
+	}
+
+	/** Makes a lease the innermost one of the current thread. */
+	static Entry add(LockLease lease, boolean acquired) {
+		ThreadLeases leases = current();
 		Entry entry = new Entry(leases, lease, acquired);
 		// May fail for lack of memory or stack space, and nothing would end the scope.
 		entry.show();
@@ -74,7 +86,56 @@ final class ThreadLeases {
 		return entry;
 	}
 
-	/** Returns the innermost entry of the current thread. */
+	/**
+	 * Hides the entries that an emission withholds, until this thread closes the scope.
+	 */
+	static LockContext.Scope mask(Emission emission) {
+		ThreadLeases leases = current();
+		Mask outer = leases.mask;
+		LockContext.Scope scope = () -> leases.replaceMask(outer);
+		leases.replaceMask(new Mask(emission, outer));
+		return scope;
+	}
+
+	/** Returns the innermost emission of the current thread that withholds a key. */
+	static @Nullable Emission withholding(LockKey key) {
+		ThreadLeases leases = CURRENT.get();
+		return (leases != null) ? leases.withholding(key, /* after= */ null) : null;
+	}
+
+	private @Nullable Emission withholding(LockKey key, @Nullable Mask after) {
+		for (Mask next = this.mask; next != null && next != after; next = next.outer) {
+			if (next.emission.withheld(key) != null) {
+				return next.emission;
+			}
+		}
+		return null;
+	}
+
+	private void replaceMask(@Nullable Mask mask) {
+		this.mask = mask;
+		Entry entry = this.innermost;
+		changed((entry != null) ? entry.mdc : Map.of());
+	}
+
+	/** Updates the thread's state after its visible entries have changed. */
+	private void changed(Map<String, String> staleMdc) {
+		Entry next = this.innermost;
+		if (next == null && this.mask == null) {
+			CURRENT.set(null);
+		}
+		if (!staleMdc.isEmpty()) {
+			staleMdc.keySet().forEach(MDC::remove);
+			while (next != null && !next.isVisible()) {
+				next = next.outer;
+			}
+			if (next != null) {
+				next.show();
+			}
+		}
+	}
+
+	/** Returns the innermost entry of the current thread, which may be hidden. */
 	static @Nullable Entry innermost() {
 		ThreadLeases leases = CURRENT.get();
 		return (leases != null) ? leases.innermost : null;
@@ -86,8 +147,15 @@ final class ThreadLeases {
 		return (leases != null) ? leases.size : 0;
 	}
 
-	/** Returns the entries of the current thread for a key, innermost first. */
+	/** Returns the visible entries of the current thread for a key, innermost first. */
 	static List<Entry> withKey(LockKey key) {
+		List<Entry> entries = allWithKey(key);
+		return (entries.isEmpty() || entries.get(0).leases.mask == null) ? entries
+				: entries.stream().filter(Entry::isVisible).toList();
+	}
+
+	/** Does the same, and includes hidden entries. */
+	static List<Entry> allWithKey(LockKey key) {
 		ThreadLeases leases = CURRENT.get();
 		if (leases == null) {
 			return List.of();
@@ -169,6 +237,20 @@ final class ThreadLeases {
 		return true;
 	}
 
+	/** An emission that is in progress on the thread. */
+	private static final class Mask {
+
+		private final Emission emission;
+
+		private final @Nullable Mask outer;
+
+		Mask(Emission emission, @Nullable Mask outer) {
+			this.emission = emission;
+			this.outer = outer;
+		}
+
+	}
+
 	/** One attachment of a lease to a thread. */
 	static final class Entry implements LockContext.Scope {
 
@@ -183,6 +265,9 @@ final class ThreadLeases {
 
 		private final Map<String, String> mdc;
 
+		/** The innermost mask when this entry was added. Only later ones hide it. */
+		private final @Nullable Mask addedUnder;
+
 		private volatile @Nullable Entry outer;
 
 		private @Nullable Entry inner;
@@ -194,23 +279,31 @@ final class ThreadLeases {
 			this.lease = lease;
 			this.acquired = acquired;
 			this.mdc = LeaseHooks.of(lease).mdc();
+			this.addedUnder = leases.mask;
 		}
 
-		/** Returns the first lease, from this one outward, that satisfies a condition. */
+		boolean isVisible() {
+			return this.leases.mask == null || this.leases.withholding(this.lease.key(), this.addedUnder) == null;
+		}
+
+		/**
+		 * Returns the first visible lease, from this one outward, that satisfies a
+		 * condition.
+		 */
 		@Nullable LockLease find(Predicate<? super LockLease> condition) {
 			for (Entry entry = this; entry != null; entry = entry.outer) {
-				if (!entry.closed && condition.test(entry.lease)) {
+				if (!entry.closed && entry.isVisible() && condition.test(entry.lease)) {
 					return entry.lease;
 				}
 			}
 			return null;
 		}
 
-		/** Returns the leases from this one outward. */
-		List<LockLease> leases() {
+		/** Returns the leases of the selected entries, from this one outward. */
+		List<LockLease> leases(Predicate<Entry> selected) {
 			List<LockLease> all = new ArrayList<>();
 			for (Entry entry = this; entry != null; entry = entry.outer) {
-				if (!entry.closed) {
+				if (!entry.closed && selected.test(entry)) {
 					all.add(entry.lease);
 				}
 			}
@@ -226,16 +319,7 @@ final class ThreadLeases {
 		@Override
 		public void close() {
 			if (this.leases.unlink(this) && CURRENT.get() == this.leases) {
-				Entry next = this.leases.innermost;
-				if (next == null) {
-					CURRENT.set(null);
-				}
-				if (!this.mdc.isEmpty()) {
-					this.mdc.keySet().forEach(MDC::remove);
-					if (next != null) {
-						next.show();
-					}
-				}
+				this.leases.changed(this.mdc);
 			}
 		}
 

@@ -75,7 +75,7 @@ final class LocksOfSubscription {
 		Mono<LeaseGroup> granted = Mono.fromFuture(this.acquisition).flatMap((held) -> {
 			// Only the subscriber reads the array.
 			boolean here = Thread.currentThread() == subscriber && subscribing[0];
-			return (here && !areNested(held)) ? onNewThread(held) : Mono.just(held);
+			return (here && !notReentered(held).isEmpty()) ? onNewThread(held) : Mono.just(held);
 		});
 		return Mono.fromDirect((locks) -> {
 			granted.subscribe(locks);
@@ -83,11 +83,12 @@ final class LocksOfSubscription {
 		});
 	}
 
-	private boolean areNested(LeaseGroup held) {
+	/** Returns the leases for locks that the subscriber did not hold, innermost first. */
+	List<LockLease> notReentered(LeaseGroup held) {
 		Set<Map.Entry<LockKey, Long>> grants = this.outer.stream()
 			.map(LocksOfSubscription::grant)
 			.collect(Collectors.toSet());
-		return held.all().stream().map(LocksOfSubscription::grant).allMatch(grants::contains);
+		return held.innermostFirst().stream().filter((lease) -> !grants.contains(grant(lease))).toList();
 	}
 
 	private static Map.Entry<LockKey, Long> grant(LockLease lease) {

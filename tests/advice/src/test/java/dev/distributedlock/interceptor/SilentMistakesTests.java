@@ -200,6 +200,10 @@ class SilentMistakesTests {
 				row(Results.class).named("Mono in a Flux")
 					.calling((beans) -> beans.getBean(Results.class).many(List.of("a", mono.get())).blockLast())
 					.failsAtCall("Mono"),
+				row(Results.class).named("same lock for each element of a Flux").calling((beans) -> {
+					Results results = beans.getBean(Results.class);
+					results.many(List.of("a", "b")).concatMap((element) -> results.many(List.of(element))).blockLast();
+				}).failsAtCall("wait for itself", "collectList()"),
 				result("finished future", () -> CompletableFuture.completedFuture(1)).locks(),
 				result("finished stage", () -> CompletableFuture.completedStage(1)).locks(),
 				result("bytes", bytes).locks(),

@@ -45,6 +45,9 @@ open class CoroutinePayments {
 	@DistributedLock(name = "orders", key = "#id", waitTime = "0")
 	open suspend fun atOnce(id: String): String = "at once $id"
 
+	@DistributedLock(name = "orders", key = "#id", waitTime = "500ms")
+	open suspend fun briefly(id: String): String = "briefly $id"
+
 	@DistributedLock(name = "orders", key = "#id", waitTime = "0")
 	open fun blocking(id: String): Long = LockContext.current().token()
 

@@ -15,27 +15,39 @@
  */
 package dev.distributedlock.interceptor
 
-import dev.distributedlock.LockContext
 import dev.distributedlock.LockBusyException
+import dev.distributedlock.LockContext
+import dev.distributedlock.LockDeadlockException
+import dev.distributedlock.LockRegistry
+import dev.distributedlock.LockRequest
 import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.CoroutineName
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.NonCancellable
+import kotlinx.coroutines.async
+import kotlinx.coroutines.awaitAll
 import kotlinx.coroutines.awaitCancellation
 import kotlinx.coroutines.cancelAndJoin
 import kotlinx.coroutines.currentCoroutineContext
 import kotlinx.coroutines.delay
+import kotlinx.coroutines.flow.buffer
 import kotlinx.coroutines.flow.collect
+import kotlinx.coroutines.flow.filterNotNull
+import kotlinx.coroutines.flow.first
 import kotlinx.coroutines.flow.flow
 import kotlinx.coroutines.flow.flowOf
 import kotlinx.coroutines.flow.map
 import kotlinx.coroutines.flow.take
 import kotlinx.coroutines.flow.toList
 import kotlinx.coroutines.launch
+import kotlinx.coroutines.reactor.asFlux
+import kotlinx.coroutines.reactor.awaitSingle
 import kotlinx.coroutines.withContext
+import kotlinx.coroutines.yield
 import org.assertj.core.api.Assertions.assertThat
 import org.junit.jupiter.api.Test
 import java.io.IOException
+import kotlin.coroutines.EmptyCoroutineContext
 
 /**
  * Functions that return flows, on the real engine.
@@ -62,6 +74,56 @@ internal class FlowCallTests {
 		}
 		assertThat(handled).containsExactly(1, 1, 1)
 		assertThat(held(context)).isZero()
+	}
+
+	@Test
+	fun collectorDoesNotShareTheLockOnAnyDispatcher() = with { payments, _ ->
+		val lines = payments.lines("1", flow {
+			emit("a")
+			delay(1)
+			emit("b")
+			withContext(Dispatchers.IO) { payments.blocking("1") }
+			emit("c")
+		})
+		for (dispatcher in listOf(EmptyCoroutineContext, Dispatchers.Unconfined, Dispatchers.Default)) {
+			val seen = lines.map { LockContext.leases() + yield().let { LockContext.leases() } }
+			assertThat(withContext(dispatcher) { seen.toList() }.flatten()).isEmpty()
+			assertThat(lines.filterNotNull().asFlux(dispatcher).flatMapIterable { LockContext.leases() }.collectList().awaitSingle()).isEmpty()
+		}
+	}
+
+	@Test
+	fun collectorThatWaitsForItselfFails() = with { payments, context ->
+		val locks = context.getBean(LockRegistry::class.java)
+		val calls = listOf<suspend () -> Unit>({ payments.briefly("1") }, { locks.acquire(LockRequest.of("orders", "1")).close() })
+		for (dispatcher in listOf(Dispatchers.Unconfined, Dispatchers.Default)) {
+			for (call in calls) {
+				val result = runCatching { withContext(dispatcher) { payments.lines("1", flowOf("a")).collect { call() } } }
+				assertThat(result.exceptionOrNull()).isInstanceOf(LockDeadlockException::class.java).hasMessageContaining("toList()")
+			}
+		}
+	}
+
+	@Test
+	fun callsThatLetTheFlowEndAcquireTheLockThemselves() = with { payments, _ ->
+		val lines = payments.lines("1", flowOf("a", "b"))
+		for (dispatcher in listOf(Dispatchers.Unconfined, Dispatchers.Default)) {
+			val tokens = withContext(dispatcher) {
+				lines.toList().map { payments.tokenOnEachThread("1") } +
+					lines.buffer().map { payments.tokenOnEachThread("1") }.toList() +
+					lines.map { async { payments.tokenOnEachThread("1") } }.toList().awaitAll() +
+					listOf(lines.first()).map { payments.tokenOnEachThread("1") }
+			}
+			assertThat(tokens).hasSize(7).doesNotHaveDuplicates()
+		}
+	}
+
+	@Test
+	fun collectorKeepsItsOwnLock() = with { payments, _ ->
+		val lines = payments.lines("1", flowOf("a", "b")).map { payments.atOnce("1") + payments.blocking("1") }
+		for (dispatcher in listOf(Dispatchers.Unconfined, Dispatchers.Default)) {
+			assertThat(withContext(dispatcher) { payments.pay(Order("1")) { lines.toList().last() } }).startsWith("at once")
+		}
 	}
 
 	@Test

@@ -120,6 +120,9 @@ enum Difference {
 	 */
 	HELD_UNTIL_COMMIT(LockBusyException.class, "not acquired within 5s"),
 
+	/** The plain aspect releases the lock before a stream has begun its work. */
+	HELD_WHILE_EMITTING(LockDeadlockException.class, "is held by the Flux or Flow"),
+
 	/** One busy lock is about to starve unrelated requests of connections. */
 	WAITERS_HOLD_CONNECTIONS("more than half of the 10 connections"),
 

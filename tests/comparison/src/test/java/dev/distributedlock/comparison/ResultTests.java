@@ -145,6 +145,23 @@ class ResultTests extends Comparison {
 	}
 
 	@Test
+	void callerOfAFluxAcquiresItsLockAgain() {
+		Receipts receipts = shared(Receipts.class);
+		Flux<Receipt> all = receipts.list(2);
+		for (Flux<?> first : List.of(all.take(1), all.next().flux(), all.collectList().flux())) {
+			assertThat(first.concatMap((element) -> receipts.list(2)).count().block(Waits.PATIENCE)).isEqualTo(1000);
+		}
+		assertThat(all.take(3).flatMap((receipt) -> receipts.list(2)).count().block(Waits.PATIENCE)).isEqualTo(3000);
+	}
+
+	@Test
+	void callerOfAFluxCannotWaitForItsLockBetweenElements() {
+		Receipts receipts = shared(Receipts.class);
+		assertOnlyLibraryFails(Difference.HELD_WHILE_EMITTING,
+				() -> receipts.list(3).take(2).concatMap((receipt) -> receipts.list(3)).blockLast(Waits.PATIENCE));
+	}
+
+	@Test
 	void checkedExceptionReachesTheCaller() {
 		assertThatIOException().isThrownBy(() -> shared(Receipts.class).decline(1)).withMessage("declined");
 	}

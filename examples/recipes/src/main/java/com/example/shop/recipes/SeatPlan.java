@@ -3,6 +3,7 @@ package com.example.shop.recipes;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import org.springframework.stereotype.Component;
@@ -17,6 +18,10 @@ public class SeatPlan {
 
 	public Mono<String> guest(long seat) {
 		return Mono.justOrEmpty(this.guests.get(seat));
+	}
+
+	public Flux<String> waitingList(long seat) {
+		return Flux.just("Ann", "Bob", "Cy");
 	}
 
 	public Mono<String> assign(long seat, String guest) {

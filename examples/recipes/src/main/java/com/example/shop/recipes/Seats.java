@@ -1,6 +1,7 @@
 package com.example.shop.recipes;
 
 import dev.distributedlock.annotation.DistributedLock;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import org.springframework.stereotype.Service;
@@ -23,5 +24,10 @@ public class Seats {
 			.filter(guest::equals);
 	}
 	// end::book[]
+
+	@DistributedLock(name = "seats", key = "#seat", waitTime = "1s")
+	public Flux<String> waitingList(long seat) {
+		return this.plan.waitingList(seat);
+	}
 
 }

@@ -225,6 +225,12 @@ class RecipesTests {
 	}
 
 	@Test
+	void seatIsOfferedAfterItsWaitingListIsRead(@Autowired BoxOffice boxOffice) {
+		assertThat(boxOffice.offer(13).collectList().block()).containsExactly("Ann");
+		assertThat(this.locks).acquired("seats", 13).times(4).released();
+	}
+
+	@Test
 	void suspendingFunctionsAreLocked(@Autowired Baskets baskets) {
 		assertThat(MonoKt.<String>mono(EmptyCoroutineContext.INSTANCE, (scope, then) -> baskets.checkOut(1, then))
 			.block()).isEqualTo("order of 1");
