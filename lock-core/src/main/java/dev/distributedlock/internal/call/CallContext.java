@@ -93,7 +93,7 @@ public final class CallContext {
 	 * @return {@code true} if it has exactly these leases
 	 */
 	public static boolean hasExactly(List<LockLease> leases) {
-		return leases.size() == ThreadLeases.size() && leases.equals(leases());
+		return ThreadLeases.mayHave(leases.size()) && leases.equals(leases());
 	}
 
 	/**
@@ -183,6 +183,29 @@ public final class CallContext {
 				all.close();
 			}
 		}
+	}
+
+	/**
+	 * Attaches the leases of a coroutine while it runs on the current thread. They also
+	 * count as {@linkplain #holdWhileWaiting(List) held while it waits}.
+	 * @param leases the leases, innermost first
+	 * @return a scope that also ends the attachments of these leases within it
+	 */
+	// The operator flowOn updates the thread's context again, and does not restore it
+	// when the coroutine suspends (kotlinx.coroutines 1.11). The next task of the thread
+	// would hold the locks.
+	public static Scope runCoroutine(List<LockLease> leases) {
+		if (leases.isEmpty() || hasExactly(leases)) {
+			return holdWhileWaiting(leases);
+		}
+		Scope attached = attachAll(leases);
+		Entry innermost = Objects.requireNonNull(ThreadLeases.innermost());
+		Scope wait = holdWhileWaiting(leases);
+		return () -> {
+			wait.close();
+			innermost.closeInner(leases);
+			attached.close();
+		};
 	}
 
 	/**

@@ -141,10 +141,10 @@ final class ThreadLeases {
 		return (leases != null) ? leases.innermost : null;
 	}
 
-	/** Returns the number of entries of the current thread. */
-	static int size() {
+	/** Returns whether the current thread may have this number of visible entries. */
+	static boolean mayHave(int count) {
 		ThreadLeases leases = CURRENT.get();
-		return (leases != null) ? leases.size : 0;
+		return (leases != null) ? (leases.size == count || leases.mask != null) : count == 0;
 	}
 
 	/** Returns the visible entries of the current thread for a key, innermost first. */
@@ -308,6 +308,20 @@ final class ThreadLeases {
 				}
 			}
 			return Collections.unmodifiableList(all);
+		}
+
+		/** Closes the later entries of some leases, unless this entry is closed. */
+		void closeInner(List<LockLease> selected) {
+			synchronized (this.leases) {
+				Entry entry = this.inner;
+				while (entry != null) {
+					Entry next = entry.inner;
+					if (selected.contains(entry.lease)) {
+						entry.close();
+					}
+					entry = next;
+				}
+			}
 		}
 
 		private void show() {

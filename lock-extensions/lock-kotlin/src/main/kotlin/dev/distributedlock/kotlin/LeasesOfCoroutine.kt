@@ -32,14 +32,7 @@ internal class LeasesOfCoroutine(private val leases: List<LockLease>) :
 	/** Returns an element with one more lease. */
 	fun with(lease: LockLease): LeasesOfCoroutine = LeasesOfCoroutine(listOf(lease) + leases)
 
-	override fun updateThreadContext(context: CoroutineContext): LockContext.Scope {
-		val attached = CallContext.attachAll(leases)
-		val wait = CallContext.holdWhileWaiting(leases)
-		return LockContext.Scope {
-			wait.close()
-			attached.close()
-		}
-	}
+	override fun updateThreadContext(context: CoroutineContext): LockContext.Scope = CallContext.runCoroutine(leases)
 
 	override fun restoreThreadContext(context: CoroutineContext, oldState: LockContext.Scope) = oldState.close()
 

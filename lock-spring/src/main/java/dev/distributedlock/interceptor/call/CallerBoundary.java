@@ -83,6 +83,23 @@ final class CallerBoundary {
 		};
 	}
 
+	/** Opens a scope in which the caller's code may run outside of a signal. */
+	LockContext.Scope hideLeases() {
+		return CallContext.emit(new Emission() {
+
+			@Override
+			public @Nullable LockLease withheld(LockKey key) {
+				return CallerBoundary.this.withheld.get(key);
+			}
+
+			@Override
+			public boolean isStalled() {
+				return false;
+			}
+
+		});
+	}
+
 	private final class Signal implements Emission {
 
 		private final long requestedBefore = CallerBoundary.this.requested.get();

@@ -36,6 +36,7 @@ import kotlinx.coroutines.flow.filterNotNull
 import kotlinx.coroutines.flow.first
 import kotlinx.coroutines.flow.flow
 import kotlinx.coroutines.flow.flowOf
+import kotlinx.coroutines.flow.flowOn
 import kotlinx.coroutines.flow.map
 import kotlinx.coroutines.flow.take
 import kotlinx.coroutines.flow.toList
@@ -90,6 +91,41 @@ internal class FlowCallTests {
 			assertThat(withContext(dispatcher) { seen.toList() }.flatten()).isEmpty()
 			assertThat(lines.filterNotNull().asFlux(dispatcher).flatMapIterable { LockContext.leases() }.collectList().awaitSingle()).isEmpty()
 		}
+	}
+
+	@Test
+	fun unconfinedCallerDoesNotShareTheLockOfTheThreadThatResumesIt() = with { payments, _ ->
+		val lines = payments.lines("1", flow {
+			repeat(20) {
+				delay(1)
+				emit("line")
+			}
+		}.flowOn(Dispatchers.IO).map { it + payments.blocking("1") })
+		withContext(Dispatchers.Unconfined) {
+			assertThat(lines.map { async { payments.tokenOnEachThread("1") } }.toList().awaitAll()).doesNotHaveDuplicates()
+			assertThat(lines.map { yield().let { LockContext.leases() } }.toList().flatten()).isEmpty()
+			assertThat(payments.lines("2", lines).buffer().map { LockContext.leases() }.toList().flatten()).isEmpty()
+			assertThat(lines.buffer().map { LockContext.leases() }.toList().flatten()).isEmpty()
+		}
+	}
+
+	@Test
+	fun suspendedFlowLeavesNoLeaseOnAThreadThatHasAnotherLock() = with { payments, context ->
+		context.getBean(LockRegistry::class.java).acquire(LockRequest.of("orders", "2")).use { own ->
+			val seen = payments.lines("1", flowOf("a", "b")).map { yield().let { LockContext.leases() } }.toList()
+			assertThat(seen.flatten()).containsOnly(own)
+		}
+	}
+
+	@Test
+	fun longUnconfinedFlowDoesNotOverflowTheStack() = with { payments, _ ->
+		val lines = payments.lines("1", flow {
+			repeat(20_000) {
+				yield()
+				emit("line")
+			}
+		})
+		assertThat(withContext(Dispatchers.Unconfined) { lines.toList() }).hasSize(20_000)
 	}
 
 	@Test
