@@ -275,6 +275,17 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 	}
 
 	@Override
+	public CompletionStage<Void> restartFixedLease() {
+		ResolvedRequest call = this.section.waiter.call;
+		if (call.renewed() || this != this.section.first || !isValid()
+				|| this.section.grant.covers(call.leaseTime().toNanos(), this.time.nanos())) {
+			return CompletableFuture.completedFuture(null);
+		}
+		return extendAsync(call.leaseTime()).exceptionallyCompose((failure) -> isValid()
+				? CompletableFuture.failedStage(failure) : CompletableFuture.completedStage(null));
+	}
+
+	@Override
 	public void holdAtLeast(Duration time) {
 		boolean longer = remaining().compareTo(time) < 0;
 		if (longer) {

@@ -125,7 +125,7 @@ final class AsyncLockSequence {
 
 	private void takeNextStep() {
 		if (this.leases.size() == this.sequence.requests().size()) {
-			handOver(this::use);
+			finish();
 			return;
 		}
 		LockRequest request = this.sequence.requests().get(this.leases.size());
@@ -157,6 +157,21 @@ final class AsyncLockSequence {
 				this.leases.add(lease);
 			}
 		}
+	}
+
+	private void finish() {
+		if (this.leases.size() == 1) {
+			handOver(this::use);
+			return;
+		}
+		this.acquired.restartFixedLeasesAsync().whenComplete((done, failure) -> {
+			if (failure != null) {
+				fail(Futures.unwrapCompletion(failure));
+			}
+			else {
+				handOver(this::use);
+			}
+		});
 	}
 
 	/** The executor may run this late, so the leases are checked again. */

@@ -85,6 +85,17 @@ public final class LeaseGroup implements LockLeases {
 		return (release != this.release) ? new LeaseGroup(this.leases, release) : this;
 	}
 
+	/** Gives each lease without renewal its full length, once all locks are held. */
+	CompletionStage<Void> restartFixedLeasesAsync() {
+		return CompletableFuture.allOf(this.leases.stream()
+			.map((lease) -> LeaseHooks.of(lease).restartFixedLease().toCompletableFuture())
+			.toArray(CompletableFuture[]::new));
+	}
+
+	void restartFixedLeases() {
+		await(restartFixedLeasesAsync());
+	}
+
 	/**
 	 * Checks that all leases are still held, immediately before work starts under them.
 	 * @return {@code null} if they are held, otherwise the exception for the caller if

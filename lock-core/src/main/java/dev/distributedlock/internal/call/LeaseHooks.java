@@ -68,6 +68,15 @@ public interface LeaseHooks {
 	}
 
 	/**
+	 * Starts a lease without renewal again, if a part of it has passed while its caller
+	 * waited for further locks. Has no effect on a lock that was re-entered.
+	 * @return a stage that fails only if the store does; the lease may have been lost
+	 */
+	default CompletionStage<Void> restartFixedLease() {
+		return CompletableFuture.completedFuture(null);
+	}
+
+	/**
 	 * Retains the lock for work that may outlive the lease, such as a commit whose caller
 	 * has stopped waiting. Has no effect once the lock is released.
 	 * @return a task that must run when the work has ended; the lock is released when the

@@ -255,6 +255,9 @@ public final class LockSequence {
 							(locks) -> (left != null) ? locks.acquire(request, left) : locks.acquire(request)));
 				}
 			}
+			if (leases.size() > 1) {
+				held.restartFixedLeases();
+			}
 			return held;
 		}
 		// No lock may stay held, whatever the failure is.
