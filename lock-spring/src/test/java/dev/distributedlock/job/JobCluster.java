@@ -48,7 +48,7 @@ final class JobCluster {
 	static final Instant THREE = Instant.parse("2026-12-22T03:00:00Z");
 
 	/** Without {@code @Scheduled}, each call counts as a scheduled one. */
-	private static final DeclarationSite SITE = new DeclarationSite(ReflectionUtils.findMethod(Runnable.class, "run"),
+	static final DeclarationSite SITE = new DeclarationSite(ReflectionUtils.findMethod(Runnable.class, "run"),
 			Runnable.class, "@ScheduledLock");
 
 	final VirtualScheduler time = new VirtualScheduler();
