@@ -64,7 +64,7 @@ class ChaosIntegrationTests {
 		List<String> lines = run(Duration.ofSeconds(seconds), seed, /* broken= */ false);
 		assertThat(violations(lines)).as("seed " + seed).isEmpty();
 		assertThat(lines).filteredOn(ChaosWorker.END::equals).hasSize(WORKERS);
-		assertThat(lines.stream().filter((line) -> line.matches("(STUCK|DEAD|UNEXPECTED|LATE|LEAKED) .*")))
+		assertThat(lines.stream().filter((line) -> line.matches("(STUCK|DEAD|UNEXPECTED|LATE|EARLY|LEAKED) .*")))
 			.as("seed " + seed)
 			.isEmpty();
 		assertThat(lines.stream().filter((line) -> line.startsWith("LEFT "))).as("seed " + seed)
@@ -74,7 +74,9 @@ class ChaosIntegrationTests {
 
 	@Test
 	void plantedSectionsAreFound() throws Exception {
-		assertThat(violations(run(Duration.ofSeconds(60), 1, /* broken= */ true))).isNotEmpty();
+		List<String> lines = run(Duration.ofSeconds(60), 1, /* broken= */ true);
+		assertThat(violations(lines)).isNotEmpty();
+		assertThat(lines).anyMatch((line) -> line.startsWith("EARLY "));
 	}
 
 	private static List<String> violations(List<String> lines) {
@@ -167,7 +169,7 @@ class ChaosIntegrationTests {
 		private void stopWorker() throws Exception {
 			JavaProcess worker = ChaosIntegrationTests.this.workers.get(this.random.nextInt(WORKERS));
 			worker.signal("-STOP");
-			pause(10, 2500);
+			pause(10, 4500);
 			worker.signal("-CONT");
 		}
 

@@ -33,6 +33,7 @@ import java.util.concurrent.locks.LockSupport;
 
 import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockLease;
+import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.store.LockStore;
@@ -62,6 +63,9 @@ public final class ChaosWorker {
 	private static final int EXCLUSIVE_KEYS = 3;
 
 	private static final int MAX_LEASE_MILLIS = 3_000;
+
+	/** Much longer than any fault, and than a grant from the queue. */
+	private static final Duration LONG_LEASE = Duration.ofSeconds(30);
 
 	/** A store may only just have started, like all other processes. */
 	private static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofMinutes(2);
@@ -156,6 +160,9 @@ public final class ChaosWorker {
 			this.threads.add(thread);
 			thread.start();
 		}
+		Thread contender = daemon(this.name + "/long-lease", this::contend);
+		this.threads.add(contender);
+		contender.start();
 		daemon("interrupts", this::interrupt).start();
 		if (this.broken) {
 			leakAndComeLate();
@@ -172,6 +179,34 @@ public final class ChaosWorker {
 		this.closers.awaitTermination(20, TimeUnit.SECONDS);
 		say("SEEN sections=" + this.sections + " errors=" + this.errors + " refusals=" + this.refusals);
 		probe();
+	}
+
+	/**
+	 * Takes the user's view of a contended lock: it lasts for two thirds of its
+	 * configured lease from the call, because no fault can have been long enough before
+	 * that.
+	 */
+	private void contend() {
+		LockRequest request = LockRequest.of("long").leaseTime(this.broken ? Duration.ofSeconds(3) : LONG_LEASE);
+		while (!this.stopped) {
+			long start = System.nanoTime();
+			Duration remaining;
+			try (LockLease lease = this.locks.acquire(request)) {
+				pause(20);
+				remaining = lease.remaining();
+			}
+			catch (LockLostException ex) {
+				remaining = Duration.ZERO;
+			}
+			catch (DistributedLockException ex) {
+				continue;
+			}
+			Duration lasted = remaining.plusNanos(System.nanoTime() - start);
+			if (lasted.compareTo(LONG_LEASE.multipliedBy(2).dividedBy(3)) < 0) {
+				say("EARLY a lease of " + LONG_LEASE + " ends " + lasted + " after its call");
+				return;
+			}
+		}
 	}
 
 	/** Keeps a lock until the end, and pretends that an attempt took too long. */

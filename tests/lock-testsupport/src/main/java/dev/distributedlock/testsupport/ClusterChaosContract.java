@@ -188,7 +188,7 @@ public abstract class ClusterChaosContract {
 		run(Duration.ofSeconds(Long.getLong("chaos.seconds", 60)), seed, /* broken= */ false);
 		List<String> lines = lines();
 		assertThat(violations(lines)).as("seed %d", seed).isEmpty();
-		assertThat(lines.stream().filter((line) -> line.matches("(STUCK|DEAD|UNEXPECTED|LATE|LEAKED) .*")))
+		assertThat(lines.stream().filter((line) -> line.matches("(STUCK|DEAD|UNEXPECTED|LATE|EARLY|LEAKED) .*")))
 			.as("seed %d", seed)
 			.isEmpty();
 		assertThat(lines.stream().filter((line) -> line.startsWith("LEFT "))).as("seed %d", seed)
@@ -202,6 +202,7 @@ public abstract class ClusterChaosContract {
 		List<String> lines = lines();
 		assertThat(violations(lines)).anyMatch((violation) -> violation.startsWith("at most"));
 		assertThat(lines.stream().filter((line) -> line.startsWith("LATE "))).isNotEmpty();
+		assertThat(lines).anyMatch((line) -> line.startsWith("EARLY "));
 		assertThat(lines.stream().filter((line) -> line.startsWith("LEFT held=[") && !line.contains("held=[]")))
 			.isNotEmpty();
 	}
