@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.faults;
 
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
@@ -27,6 +28,7 @@ import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.store.tck.Pauses;
+import dev.distributedlock.testsupport.ContendedFaults;
 import dev.distributedlock.testsupport.RedisKeys;
 import dev.distributedlock.testsupport.RedisServer;
 import org.awaitility.Awaitility;
@@ -34,6 +36,7 @@ import org.h2.tools.Server;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -56,6 +59,14 @@ class HolderProcessIntegrationTests {
 	private final RedisKeys keys = new RedisKeys();
 
 	private final RedisServer redis = RedisServer.shared();
+
+	@Test
+	void contendedLocksSurviveAPauseAStallAndAKilledWaiter(@TempDir Path directory) throws Exception {
+		try (RedisServer server = RedisServer.start();
+				Node here = new Node(server.url(), "lock", "here", Duration.ofSeconds(2))) {
+			ContendedFaults.check(here.store(), server::stall, directory, Contender.class, server.url());
+		}
+	}
 
 	@Test
 	void killedHolderIsReplacedWithinItsLeaseAndASecond() throws Exception {
@@ -209,6 +220,18 @@ class HolderProcessIntegrationTests {
 		public void close() throws Exception {
 			this.connection.close();
 			this.server.stop();
+		}
+
+	}
+
+	/** The other process of {@link ContendedFaults}. */
+	static final class Contender {
+
+		private Contender() {
+		}
+
+		public static void main(String[] arguments) throws Exception {
+			ContendedFaults.contend(new Node(arguments[0], "lock", "other", Duration.ofSeconds(2)).store());
 		}
 
 	}

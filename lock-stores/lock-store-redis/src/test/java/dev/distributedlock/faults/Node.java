@@ -70,6 +70,10 @@ final class Node implements AutoCloseable {
 		}
 	}
 
+	RedissonLockStore store() {
+		return this.store;
+	}
+
 	RedissonClient client() {
 		return this.client;
 	}

@@ -15,14 +15,16 @@
  */
 package dev.distributedlock.comparison;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 
 import dev.distributedlock.comparison.Shop.Purchases;
-import dev.distributedlock.testsupport.Platform;
 import dev.distributedlock.testsupport.RedisServer;
+import dev.distributedlock.testsupport.SelfPause;
 import lombok.SneakyThrows;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +43,39 @@ class PauseTests extends Comparison {
 			return null;
 		});
 		assertThat(shared(Purchases.class).load(31).getPaid()).isOne();
+	}
+
+	/** The pause is longer than a grant from the queue, and Redis keeps running. */
+	@Test
+	void holderOfAContendedKeyStaysAloneInAPauseOfTheJvm() throws IOException {
+		tolerateWarning(Difference.FAILING_STORE);
+		RedisServer redis = closeAfterTest(RedisServer.start());
+		Stock first = startOn(redis);
+		Stock second = startOn(redis);
+		// Otherwise, loading classes would delay the pause.
+		callAfterWaiting(first, second, () -> {
+		});
+		SelfPause pause = new SelfPause(Duration.ofSeconds(4));
+		AtomicReference<CompletableFuture<Void>> next = new AtomicReference<>();
+
+		callAfterWaiting(first, second, () -> {
+			pause.run();
+			next.set(Callers.start(1, (caller) -> first.sellPatiently(1, () -> {
+			})));
+			Waits.atLeast(Duration.ofSeconds(1));
+			assertThat(next.get()).as("a second holder").isNotDone();
+		});
+
+		next.get().join();
+	}
+
+	private static void callAfterWaiting(Stock holder, Stock waiter, Runnable work) {
+		AtomicReference<CompletableFuture<Void>> call = new AtomicReference<>();
+		holder.sellPatiently(1, () -> {
+			call.set(Callers.start(1, (caller) -> waiter.sellPatiently(1, work)));
+			Waits.atLeast(Duration.ofMillis(500));
+		});
+		call.get().join();
 	}
 
 	@Test
@@ -86,7 +121,7 @@ class PauseTests extends Comparison {
 
 	private Stock startOn(RedisServer redis) {
 		return startWith(Stock.class, "spring.data.redis.host=" + redis.host(),
-				"spring.data.redis.port=" + redis.port());
+				"spring.data.redis.port=" + redis.port(), "distributed-lock.key-prefix=shop");
 	}
 
 	/** Sixteen threads lock distinct keys before, during and after the pause. */
@@ -115,10 +150,7 @@ class PauseTests extends Comparison {
 
 	@SneakyThrows
 	private static void pauseJvm(int seconds) {
-		Platform.assumeShell();
-		String script = "kill -STOP %1$s; sleep %2$s; kill -CONT %1$s".formatted(ProcessHandle.current().pid(),
-				seconds);
-		assertThat(new ProcessBuilder("sh", "-c", script).start().waitFor()).isZero();
+		new SelfPause(Duration.ofSeconds(seconds)).run();
 	}
 
 }

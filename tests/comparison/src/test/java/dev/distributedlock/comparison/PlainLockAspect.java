@@ -22,7 +22,6 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -66,10 +65,11 @@ class PlainLockAspect implements DisposableBean {
 
 	private final RedissonClient redisson;
 
-	private final String prefix = UUID.randomUUID() + ":";
+	private final String prefix;
 
 	PlainLockAspect(ApplicationContext context, ObjectProvider<RedissonClient> redisson) {
 		this.context = context;
+		this.prefix = context.getEnvironment().getRequiredProperty("distributed-lock.key-prefix") + ":";
 		this.redisson = redisson.getIfAvailable(() -> connect(context.getEnvironment()));
 	}
 

@@ -16,6 +16,7 @@
 package dev.distributedlock.testsupport;
 
 import java.lang.reflect.Constructor;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -47,6 +48,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -176,6 +178,11 @@ public abstract class FaultsContract {
 	}
 
 	@Test
+	void contendedLocksSurviveAPauseAStallAndAKilledWaiter(@TempDir Path directory) throws Exception {
+		ContendedFaults.check(openBehindProxies(), this::stall, directory, Contender.class, processArguments());
+	}
+
+	@Test
 	void killedConnectionsLetNobodyInTwice() throws Exception {
 		long kills = Duration.ofSeconds(Long.getLong("faults.seconds", 15)).dividedBy(INTERVAL);
 		run("connections killed", () -> {
@@ -255,7 +262,9 @@ public abstract class FaultsContract {
 				.until(() -> leases.get(0).remaining().compareTo(lease.multipliedBy(3).dividedBy(4)) < 0);
 			assertThat(lost(leases)).as("locks lost before the stall (is the machine overloaded?)").isZero();
 
-			stall();
+			stall(true);
+			pause(STALL);
+			stall(false);
 			long start = System.nanoTime();
 			registry.acquire(LockRequest.of("next").waitTime(PATIENCE)).close();
 			System.out.println(getClass().getSimpleName() + ", stall: next lock after "
@@ -277,16 +286,12 @@ public abstract class FaultsContract {
 	/**
 	 * A paused cluster would also hold an election, so its requests are delayed instead.
 	 */
-	private void stall() throws InterruptedException {
+	private void stall(boolean stalled) {
 		if (ports().size() == 1) {
-			signal(0, "-STOP");
-			pause(STALL);
-			signal(0, "-CONT");
+			signal(0, stalled ? "-STOP" : "-CONT");
 		}
 		else {
-			this.proxies.forEach(TcpProxy::holdRequests);
-			pause(STALL);
-			this.proxies.forEach(TcpProxy::pass);
+			this.proxies.forEach((proxy) -> proxy.stall(stalled));
 		}
 	}
 
@@ -395,10 +400,13 @@ public abstract class FaultsContract {
 		replace("paused", PausedHolder::pauseUntilReplaced);
 	}
 
+	private String[] processArguments() {
+		return Stream.concat(Stream.of(getClass().getName()), ports().stream().map(String::valueOf))
+			.toArray(String[]::new);
+	}
+
 	private void replace(String name, Fault fault) throws Exception {
-		List<String> arguments = new ArrayList<>(List.of(getClass().getName()));
-		ports().forEach((port) -> arguments.add(port.toString()));
-		try (PausedHolder holder = PausedHolder.start(FaultsContract.class, arguments.toArray(String[]::new));
+		try (PausedHolder holder = PausedHolder.start(FaultsContract.class, processArguments());
 				DefaultLockRegistry others = DefaultLockRegistry.builder(closing(open(ports()))).build()) {
 			Duration waited = fault.happens(holder, others);
 			System.out.println(getClass().getSimpleName() + ", holder " + name + ": replaced after " + waited);
@@ -413,16 +421,32 @@ public abstract class FaultsContract {
 	 * @param arguments the class of the test, and the ports of the servers
 	 */
 	public static void main(String[] arguments) throws Exception {
+		PausedHolder.hold(openInProcess(arguments), PausedHolder.request(LEASE));
+	}
+
+	private static LockStore openInProcess(String[] arguments) throws Exception {
 		Constructor<?> test = Class.forName(arguments[0]).getDeclaredConstructor();
 		test.setAccessible(true);
 		List<Integer> ports = Stream.of(arguments).skip(1).map(Integer::valueOf).toList();
-		PausedHolder.hold(((FaultsContract) test.newInstance()).open(ports), PausedHolder.request(LEASE));
+		return ((FaultsContract) test.newInstance()).open(ports);
 	}
 
 	/** A fault that affects a holder. */
 	private interface Fault {
 
 		Duration happens(PausedHolder holder, DefaultLockRegistry others) throws Exception;
+
+	}
+
+	/** The other process of {@link ContendedFaults}. */
+	static final class Contender {
+
+		private Contender() {
+		}
+
+		public static void main(String[] arguments) throws Exception {
+			ContendedFaults.contend(openInProcess(arguments));
+		}
 
 	}
 

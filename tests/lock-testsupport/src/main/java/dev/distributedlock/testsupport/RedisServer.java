@@ -270,6 +270,19 @@ public final class RedisServer implements AutoCloseable {
 		signal("-CONT");
 	}
 
+	/**
+	 * Pauses or resumes the server.
+	 * @param stalled whether it is paused
+	 */
+	public void stall(boolean stalled) {
+		if (stalled) {
+			pause();
+		}
+		else {
+			resume();
+		}
+	}
+
 	/** Starts the server again on the same port, after {@link #kill()}. */
 	public void launch() {
 		this.version.assumePresent();

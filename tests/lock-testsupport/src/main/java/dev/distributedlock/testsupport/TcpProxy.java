@@ -385,6 +385,19 @@ public final class TcpProxy implements AutoCloseable {
 		thread.start();
 	}
 
+	/**
+	 * Holds back requests, or lets them pass again.
+	 * @param stalled whether they are held back
+	 */
+	public void stall(boolean stalled) {
+		if (stalled) {
+			holdRequests();
+		}
+		else {
+			pass();
+		}
+	}
+
 	@Override
 	public void close() {
 		try {

@@ -17,6 +17,7 @@ package dev.distributedlock.store.cassandra;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -36,6 +37,7 @@ import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.CassandraServer;
+import dev.distributedlock.testsupport.ContendedFaults;
 import dev.distributedlock.testsupport.ContendedRun;
 import dev.distributedlock.testsupport.PausedHolder;
 import dev.distributedlock.testsupport.TcpProxy;
@@ -46,6 +48,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -125,6 +128,12 @@ class CassandraFaultsIntegrationTests {
 		if (session != null) {
 			session.close();
 		}
+	}
+
+	@Test
+	void contendedLocksSurviveAPauseAStallAndAKilledWaiter(@TempDir Path directory) throws Exception {
+		ContendedFaults.check(this.behindProxy, this.proxy::stall, directory, Contender.class,
+				CassandraServer.SHARED.url());
 	}
 
 	@Test
@@ -232,6 +241,19 @@ class CassandraFaultsIntegrationTests {
 		catch (InterruptedException | TimeoutException ex) {
 			throw new AssertionError(ex);
 		}
+	}
+
+	/** The other process of {@link ContendedFaults}. */
+	static final class Contender {
+
+		private Contender() {
+		}
+
+		public static void main(String[] arguments) throws Exception {
+			ContendedFaults
+				.contend(new CassandraLockStore(Sessions.connect(List.of(arguments), Sessions.KEYSPACE), OPTIONS));
+		}
+
 	}
 
 }

@@ -21,9 +21,11 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.testsupport.ContendedFaults;
 import dev.distributedlock.testsupport.ContendedRun;
 import dev.distributedlock.testsupport.KeptLock;
 import dev.distributedlock.testsupport.PausedHolder;
@@ -72,6 +74,16 @@ class KafkaFaultsIntegrationTests {
 
 	private KafkaLockStore open() {
 		return new KafkaLockStore(Map.of("bootstrap.servers", nodes.servers()), this.options);
+	}
+
+	@Test
+	void contendedLocksSurviveAPauseAStallAndAKilledWaiter(@TempDir Path directory) throws Exception {
+		try (KafkaLockStore store = open()) {
+			ContendedFaults.check(store,
+					(stalled) -> IntStream.range(0, SIZE)
+						.forEach((node) -> nodes.signal(node, stalled ? "-STOP" : "-CONT")),
+					directory, Contender.class, nodes.servers(), this.options.topic());
+		}
 	}
 
 	@Test
@@ -134,6 +146,19 @@ class KafkaFaultsIntegrationTests {
 					});
 			}
 		});
+	}
+
+	/** The other process of {@link ContendedFaults}. */
+	static final class Contender {
+
+		private Contender() {
+		}
+
+		public static void main(String[] arguments) throws Exception {
+			ContendedFaults
+				.contend(new KafkaLockStore(Map.of("bootstrap.servers", arguments[0]), options(arguments[1])));
+		}
+
 	}
 
 }

@@ -16,6 +16,7 @@
 package dev.distributedlock.store.rabbitmq;
 
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -26,6 +27,7 @@ import com.rabbitmq.stream.Address;
 import com.rabbitmq.stream.Environment;
 import com.rabbitmq.stream.EnvironmentBuilder;
 import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.testsupport.ContendedFaults;
 import dev.distributedlock.testsupport.ContendedRun;
 import dev.distributedlock.testsupport.KeptLock;
 import dev.distributedlock.testsupport.PausedHolder;
@@ -34,6 +36,7 @@ import dev.distributedlock.testsupport.TcpProxy;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -61,6 +64,18 @@ class RabbitFaultsIntegrationTests {
 				RabbitLockStore store = open(url);
 				DefaultLockRegistry registry = DefaultLockRegistry.builder(store).build()) {
 			holder.assertReplaced(signal, LEASE, registry);
+		}
+	}
+
+	@Test
+	void contendedLocksSurviveAPauseAStallAndAKilledWaiter(@TempDir Path directory) throws Exception {
+		String url = RabbitServer.SHARED.url();
+		try (TcpProxy proxy = new TcpProxy(URI.create(url).getPort());
+				RabbitLockStore store = open(Environment.builder()
+					.host("127.0.0.1")
+					.port(proxy.port())
+					.addressResolver((address) -> new Address("127.0.0.1", proxy.port())))) {
+			ContendedFaults.check(store, proxy::stall, directory, Contender.class, url, this.options.stream());
 		}
 	}
 
@@ -152,6 +167,19 @@ class RabbitFaultsIntegrationTests {
 
 	private RabbitLockStore open(EnvironmentBuilder client) {
 		return new RabbitLockStore(client, this.options);
+	}
+
+	/** The other process of {@link ContendedFaults}. */
+	static final class Contender {
+
+		private Contender() {
+		}
+
+		public static void main(String[] arguments) throws Exception {
+			ContendedFaults.contend(new RabbitLockStore(Environment.builder().uri(arguments[0]),
+					RabbitLockStoreOptions.defaults().withStream(arguments[1])));
+		}
+
 	}
 
 }

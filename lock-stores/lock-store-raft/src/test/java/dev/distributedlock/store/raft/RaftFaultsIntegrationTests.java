@@ -15,19 +15,23 @@
  */
 package dev.distributedlock.store.raft;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.distributedlock.store.tck.Pauses;
+import dev.distributedlock.testsupport.ContendedFaults;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -77,6 +81,20 @@ class RaftFaultsIntegrationTests {
 	@AfterEach
 	void end() {
 		this.all.forEach(PeerProcess::close);
+	}
+
+	@Test
+	void contendedLocksSurviveAPauseAStallAndAKilledWaiter(@TempDir Path directory) throws Exception {
+		// The leader is among the first three, so that pausing or killing the waiter
+		// causes no election.
+		RaftPeers five = RaftPeers.create(5);
+		IntStream.range(0, 3).forEach((number) -> this.all.add(PeerProcess.start(five, number)));
+		this.all.forEach(RaftFaultsIntegrationTests::leader);
+		try (RaftLockStore store = RaftChaosProcess.open(five, 3)) {
+			ContendedFaults.check(store,
+					(stalled) -> this.all.forEach((peer) -> peer.signal(stalled ? "-STOP" : "-CONT")), directory,
+					Contender.class, String.join(",", five.addresses()), five.folder().toString());
+		}
 	}
 
 	@Test
@@ -248,6 +266,19 @@ class RaftFaultsIntegrationTests {
 				+ Stream.of("in", "out", "failed", "lost")
 					.map((word) -> word + ' ' + this.all.stream().mapToLong((process) -> process.count(word)).sum())
 					.toList());
+	}
+
+	/** The other process of {@link ContendedFaults}. */
+	static final class Contender {
+
+		private Contender() {
+		}
+
+		public static void main(String[] arguments) throws Exception {
+			ContendedFaults.contend(
+					RaftChaosProcess.open(new RaftPeers(List.of(arguments[0].split(",")), Path.of(arguments[1])), 4));
+		}
+
 	}
 
 }

@@ -15,18 +15,21 @@
  */
 package dev.distributedlock.store.redlock.autoconfigure;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.distributedlock.store.LockStore;
+import dev.distributedlock.testsupport.ContendedFaults;
 import dev.distributedlock.testsupport.ContendedRun;
 import dev.distributedlock.testsupport.RedisServer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -41,17 +44,33 @@ class RedlockFaultsIntegrationTests {
 
 	private final List<RedisServer> servers = Stream.generate(() -> RedisServer.start()).limit(5).toList();
 
-	private final ApplicationContextRunner instance = new ApplicationContextRunner()
-		.withConfiguration(AutoConfigurations.of(RedlockLockStoreAutoConfiguration.class))
-		.withPropertyValues("distributed-lock.store=redlock",
-				// longer than the leases of the run
-				"distributed-lock.redlock.restart-delay=5s", "distributed-lock.redlock.store-timeout=1s",
-				"distributed-lock.redlock.fail-fast=false", "distributed-lock.redlock.addresses="
-						+ this.servers.stream().map(RedisServer::url).collect(Collectors.joining(",")));
+	private final String addresses = this.servers.stream().map(RedisServer::url).collect(Collectors.joining(","));
+
+	private final ApplicationContextRunner instance = instance(this.addresses, "5s");
+
+	/** The restart delay is also the longest lease. */
+	private static ApplicationContextRunner instance(String addresses, String restartDelay) {
+		return new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(RedlockLockStoreAutoConfiguration.class))
+			.withPropertyValues("distributed-lock.store=redlock",
+					"distributed-lock.redlock.restart-delay=" + restartDelay,
+					"distributed-lock.redlock.store-timeout=1s", "distributed-lock.redlock.fail-fast=false",
+					"distributed-lock.redlock.addresses=" + addresses);
+	}
 
 	@AfterEach
 	void stop() {
 		this.servers.forEach(RedisServer::close);
+	}
+
+	@Test
+	void contendedLocksSurviveAPauseAStallAndAKilledWaiter(@TempDir Path directory) throws Exception {
+		instance(this.addresses, "15s").run((context) -> {
+			LockStore store = context.getBean(LockStore.class);
+			awaitAllVotes(store);
+			ContendedFaults.check(store, (stalled) -> this.servers.forEach((server) -> server.stall(stalled)),
+					directory, Contender.class, this.addresses);
+		});
 	}
 
 	@Test
@@ -83,6 +102,18 @@ class RedlockFaultsIntegrationTests {
 			.atMost(Duration.ofMinutes(1))
 			.ignoreExceptions()
 			.until(() -> store.probe().toCompletableFuture().join().get("stores"), "5 of 5"::equals);
+	}
+
+	/** The other process of {@link ContendedFaults}. */
+	static final class Contender {
+
+		private Contender() {
+		}
+
+		public static void main(String[] arguments) throws Exception {
+			instance(arguments[0], "15s").run((context) -> ContendedFaults.contend(context.getBean(LockStore.class)));
+		}
+
 	}
 
 }
