@@ -36,6 +36,7 @@ import dev.distributedlock.engine.WaitOutcome.Granted;
 import dev.distributedlock.engine.WaitOutcome.Rejected;
 import dev.distributedlock.internal.call.CallContext;
 import dev.distributedlock.internal.call.DecoratedCalls;
+import dev.distributedlock.internal.call.Emission;
 import dev.distributedlock.internal.call.HeldLeases;
 import dev.distributedlock.internal.call.LockBatches;
 import dev.distributedlock.internal.call.LockSequence;
@@ -302,8 +303,10 @@ final class Acquirer implements LockBatches.Factory {
 	private DistributedLockException failure(Waiter waiter, Rejected rejected) {
 		DistributedLockException failure = rejected.exception().get();
 		boolean timedOut = failure instanceof LockBusyException busy && busy.waitTime().isPresent();
-		return (timedOut && this.reentry.waitsForItself(waiter.call, waiter.emission))
-				? this.rejections.ownStream(waiter.request()) : failure;
+		Emission emission = (waiter.thread() != null) ? CallContext.withholding(waiter.key()) : waiter.emission;
+		return (timedOut
+				&& this.reentry.waitsForItself(waiter.call, emission, /* timedOut= */ true))
+						? this.rejections.ownStream(waiter.request()) : failure;
 	}
 
 	/** Notifies listeners that the caller gets a lease, unless the lease has expired. */

@@ -56,7 +56,7 @@ final class Reentry {
 	@Nullable DefaultLockLease reenter(ResolvedRequest call) {
 		CriticalSection section = held(call.request(), /* blocking= */ true);
 		if (section == null) {
-			if (waitsForItself(call, CallContext.withholding(call.key()))) {
+			if (waitsForItself(call, CallContext.withholding(call.key()), /* timedOut= */ false)) {
 				throw this.rejections.ownStream(call.request());
 			}
 			return null;
@@ -117,11 +117,14 @@ final class Reentry {
 	/**
 	 * Returns whether a call waits for the lock of a stream that waits for the caller.
 	 * @param emission the signal during which the call was made
+	 * @param timedOut whether its wait has ended. A reader has then waited behind a
+	 * writer, which waits for the stream
 	 */
-	boolean waitsForItself(ResolvedRequest call, @Nullable Emission emission) {
+	boolean waitsForItself(ResolvedRequest call, @Nullable Emission emission, boolean timedOut) {
 		return emission != null && !call.triesOnce() && emission.isStalled()
 				&& emission.withheld(call.key()) instanceof DefaultLockLease lease && lease.belongsTo(this.locks)
-				&& lease.section().excludes(call.request());
+				&& (lease.section().excludes(call.request())
+						|| (timedOut && lease.isValid() && call.request().maxHolders() == LockRequest.SHARED));
 	}
 
 	private @Nullable CriticalSection held(LockRequest request, boolean blocking) {

@@ -30,7 +30,10 @@ import dev.distributedlock.LockContext;
 import dev.distributedlock.LockDeadlockException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockMonitor;
+import dev.distributedlock.LockRegistry;
+import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
+import dev.distributedlock.annotation.LockMode;
 import dev.distributedlock.annotation.WhenBusy;
 import io.reactivex.rxjava3.core.Flowable;
 import org.awaitility.Awaitility;
@@ -224,6 +227,23 @@ class CallerOperatorsTests {
 		return (entries != null) ? entries : Map.of();
 	}
 
+	@Test
+	void readerThatWaitsBehindAWriterForItsOwnStreamGetsTheRemedy() {
+		LockedBeans.engine().withBean(Account.class).run((context) -> {
+			Account account = context.getBean(Account.class);
+			assertThat(account.catalog().map((i) -> account.read()).collectList().block(LONG)).containsExactly(1, 1);
+			Flux<Integer> contended = account.catalog()
+				.doOnNext((i) -> context.getBean(LockRegistry.class)
+					.acquireAsync(LockRequest.of("catalog").waitTime(LONG))
+					.thenAccept(LockLease::close));
+			for (Flux<Integer> reads : List.of(contended.mapNotNull((i) -> account.read()),
+					contended.concatMap((i) -> account.readLater()))) {
+				assertThatExceptionOfType(LockDeadlockException.class).isThrownBy(() -> reads.blockLast(LONG))
+					.withMessageContaining("collectList()");
+			}
+		});
+	}
+
 	private static void with(Consumer<Account> test) {
 		LockedBeans.engine()
 			.withPropertyValues("distributed-lock.defaults.wait-time=60s", "distributed-lock.logging.mdc=true")
@@ -339,6 +359,21 @@ class CallerOperatorsTests {
 		@DistributedLock(name = "exports", permits = 2)
 		public long permit() {
 			return token();
+		}
+
+		@DistributedLock(name = "catalog", mode = LockMode.SHARED)
+		public Flux<Integer> catalog() {
+			return Flux.range(0, 2);
+		}
+
+		@DistributedLock(name = "catalog", mode = LockMode.SHARED, waitTime = "200ms")
+		public Integer read() {
+			return 1;
+		}
+
+		@DistributedLock(name = "catalog", mode = LockMode.SHARED, waitTime = "200ms")
+		public Mono<Integer> readLater() {
+			return Mono.just(1);
 		}
 
 		private static long token() {
