@@ -44,7 +44,8 @@ public interface StoreListener {
 	}
 
 	/**
-	 * Called when a grant has ended without being released by its owner.
+	 * Called when a grant has ended without being released by its owner. It must precede
+	 * the response that grants the lock to that owner again, or it ends the new grant.
 	 * @param key the lock
 	 * @param owner the owner, which no longer holds the lock
 	 * @see StoreFeature#LOSSES

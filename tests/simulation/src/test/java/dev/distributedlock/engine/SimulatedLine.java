@@ -199,7 +199,11 @@ final class SimulatedLine implements LockStore {
 			@Override
 			public void lost(LockKey key, String owner) {
 				if (SimulatedLine.this.node.owns(owner)) {
-					deliver(() -> listener.lost(key, owner));
+					deliver(() -> {
+						if (!usesLaterGrant(key, owner)) {
+							listener.lost(key, owner);
+						}
+					});
 				}
 			}
 
@@ -212,6 +216,18 @@ final class SimulatedLine implements LockStore {
 		});
 		this.subscription = made;
 		return made;
+	}
+
+	/**
+	 * A log reports a loss before the response that grants the lock to its owner again.
+	 */
+	private boolean usesLaterGrant(LockKey key, String owner) {
+		return this.node.engine()
+			.locks()
+			.sections()
+			.stream()
+			.anyMatch((section) -> section.owner().equals(owner)
+					&& this.store.renew(key, owner, section.grant.firstToken(), Duration.ofNanos(1)));
 	}
 
 	private void deliver(Runnable message) {

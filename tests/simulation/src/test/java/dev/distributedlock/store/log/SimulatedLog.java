@@ -69,6 +69,9 @@ public final class SimulatedLog implements LockStore {
 
 	private long largestSkew = this.skew;
 
+	/** Applies after a loss of data, until the log has issued a token again. */
+	private long leastSkew = Long.MIN_VALUE;
+
 	/**
 	 * Creates an empty log.
 	 * @param nanos the time of the cluster
@@ -83,7 +86,10 @@ public final class SimulatedLog implements LockStore {
 	 */
 	public void elect(long aheadMillis) {
 		this.epoch++;
-		this.skew += aheadMillis;
+		if (this.machine.size() > 0) {
+			this.leastSkew = Long.MIN_VALUE;
+		}
+		this.skew = Math.max(this.skew + aheadMillis, this.leastSkew);
 		this.largestSkew = Math.max(this.largestSkew, this.skew);
 	}
 
@@ -93,7 +99,8 @@ public final class SimulatedLog implements LockStore {
 	 */
 	public void clear() {
 		this.machine = new LockStateMachine();
-		elect(this.largestSkew - this.skew);
+		this.leastSkew = this.largestSkew;
+		elect(0);
 	}
 
 	/** Returns the number of locks that are held or waited for. */
