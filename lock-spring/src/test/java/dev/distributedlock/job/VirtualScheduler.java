@@ -125,7 +125,8 @@ final class VirtualScheduler implements Timeline {
 	void run() {
 		while (this.activities > 0) {
 			Event next = this.events.remove();
-			this.now = next.at();
+			// A real thread may have added an event while the time advanced.
+			this.now = Math.max(this.now, next.at());
 			next.task().run();
 		}
 		assertThat(this.failures).isEmpty();
