@@ -207,7 +207,7 @@ final class PromiseScenario {
 	}
 
 	/**
-	 * The election has a real thread, so virtual time stands still until it has asked.
+	 * The election has a real thread, so virtual time is paused until it has asked.
 	 */
 	private void elect() {
 		CompletableFuture<Void> asked = new CompletableFuture<>();

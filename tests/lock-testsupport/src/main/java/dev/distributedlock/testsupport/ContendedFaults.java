@@ -37,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The faults of callers that had to wait, on a real store: a short pause and a short
- * stall at the start of the method, and a waiting process that is killed.
+ * stall when the method begins, and a waiting process that is killed.
  */
 public final class ContendedFaults {
 
