@@ -8,7 +8,8 @@
 -- are counted before the grant, because messages reach the replicas too and must not announce a grant
 -- that is taken back. A place without further attempts is removed after ten seconds, even if its
 -- instance is alive and the place keeps others from sharing the lock. A place that cannot be parsed,
--- because another version wrote it, is removed.
+-- because another version wrote it, is removed. So is the place of a holder, which an outdated replica
+-- may have: a second grant would replace the one that it has reclaimed.
 -- Where thousands may share the lock, one script does not grant it to all of them, because it
 -- blocks all other clients; the next attempt or release continues.
 local function leave(grant, known)
@@ -51,7 +52,7 @@ local function grantFirst(now, key, trusted, asking)
 		end
 		local owner, channel, lease, tokens, maxHolders, instance = string.match(place,
 			'^([^\n]*)\n([^\n]*)\n(%d+)\n(%d+)\n%d\n(%d+)\n(.*)$')
-		local gone = not owner or hasDied(channel, since, now, trusted)
+		local gone = not owner or grantOf(owner) or hasDied(channel, since, now, trusted)
 		local may = not gone and admits(maxHolders)
 		if not gone and not may and not isGone(owner, asking, now) then
 			return
