@@ -189,7 +189,7 @@ SameServer(i, s) == Info /\ (inst[i].server = s \/ Bug("restore-on-other-server"
 (* Rule 3: a server with my epoch has started from a snapshot if it lacks my last heartbeat, or was promoted. *)
 FromSnapshot(i, s) ==
     /\ "snapshot" \in Events /\ srv[s].gate.epoch = inst[i].epoch
-    /\ i \in srv[s].roster \ srv[s].heard \/ (Info /\ inst[i].server # s)
+    /\ i \notin srv[s].heard \/ (Info /\ inst[i].server # s)
 
 (* An expired gate is restored without a recovery, but only on the server that had it.  Its value comes   *)
 (* from the backup.  The one that the instance has seen may be out of date: the pending marks may belong  *)

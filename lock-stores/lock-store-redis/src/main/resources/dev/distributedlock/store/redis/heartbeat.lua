@@ -68,7 +68,9 @@ end
 
 -- A new id alone is no reason: a clean restart, a first replica and a migrated slot lose nothing.
 local function fromSnapshot()
-	return not sameServer and (score and not hasMyHeartbeat
+	-- A snapshot may be older than this instance, but one that was silent may also have been removed.
+	local belongsHere = score or now - heard < (period + grace) * 1000
+	return not sameServer and (belongsHere and not hasMyHeartbeat
 		or string.match(replication, 'master_replid2:(%x+)') == server and not hasRestarted())
 end
 
