@@ -68,16 +68,22 @@ final class Claims {
 
 	/**
 	 * Records a grant from the queue. Returns {@code false} if the message may come from
-	 * a master that this instance has left, so that it must not count.
+	 * a master that this instance has left, or would replace a grant that is in use, so
+	 * that it must not count. The queue in a snapshot may have owners that hold the lock
+	 * by now.
 	 */
 	boolean granted(Grant grant, long now) {
 		Claim claim = this.owners.get(grant.owner());
-		if (claim != null && !claim.knewEarlierMaster) {
-			// A message for a known grant is no renewal.
-			claim.hold(grant.acquired(), grant.lease(), claim.renewedAt, now);
+		if (claim == null) {
+			// The engine releases a grant to an unknown owner.
+			return true;
 		}
-		// The engine releases a grant to an unknown owner.
-		return claim == null || !claim.knewEarlierMaster;
+		if (claim.knewEarlierMaster || (claim.tokens != null && claim.tokens.token() != grant.acquired().token())) {
+			return false;
+		}
+		// A message for a known grant is no renewal.
+		claim.hold(grant.acquired(), grant.lease(), claim.renewedAt, now);
+		return true;
 	}
 
 	void renewed(RenewCommand command, boolean held, long sentAt, long now) {
