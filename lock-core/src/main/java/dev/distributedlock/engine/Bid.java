@@ -25,6 +25,7 @@ import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.AdmissionControl.Kind;
 import dev.distributedlock.engine.AdmissionControl.Ticket;
 import dev.distributedlock.engine.OutageTracker.Command;
+import dev.distributedlock.internal.StoreRecoveringException;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
@@ -273,11 +274,12 @@ final class Bid implements AdmissionControl.Turn {
 			onLateResponse(result, now, effects);
 		}
 		else if (attempted == this.attempt) {
+			boolean postponed = this.lastFailure instanceof StoreRecoveringException;
 			this.attempt = null;
 			this.lastFailure = failure;
 			if (result instanceof Acquired acquired) {
 				this.offer = null;
-				acquired(this.factory.newGrant(this, acquired, attempted.sentAt, now), now, effects);
+				acquired(this.factory.newGrant(this, acquired, attempted.sentAt, now), postponed, now, effects);
 			}
 			else if (result instanceof Denied denial) {
 				this.denied = true;
@@ -304,16 +306,16 @@ final class Bid implements AdmissionControl.Turn {
 		return (first != null && suits(first)) ? first : null;
 	}
 
-	private void acquired(Grant granted, long now, Queue<Runnable> effects) {
+	private void acquired(Grant granted, boolean postponed, long now, Queue<Runnable> effects) {
 		Waiter caller = caller();
 		this.stored = true;
 		if (caller == null) {
 			this.grant = granted;
 			this.lock.release(granted, now, effects);
 		}
-		else if (this.ended || granted.isExpired(now)) {
+		else if (this.ended || granted.isExpired(now) || (postponed && !granted.covers(granted.lease, now))) {
 			// The same owner gets a new lease, whether or not the store has ended this
-			// one.
+			// one. A wait for the store's recovery must not shorten the method's lease.
 			this.dueAt = now;
 		}
 		else {
