@@ -81,6 +81,22 @@ public interface Timeline extends Ticker {
 	}
 
 	/**
+	 * Does the same as {@link CompletableFuture#completeOnTimeout}, by this clock.
+	 * @param <T> the type of the result
+	 * @param result the future to complete, unless it completes in time
+	 * @param value its value after the timeout
+	 * @param nanos the timeout, in nanoseconds
+	 * @return the same future
+	 */
+	default <T> CompletableFuture<T> completeOnTimeout(CompletableFuture<T> result, T value, long nanos) {
+		if (!result.isDone()) {
+			Runnable cancel = after(nanos, () -> result.complete(value));
+			CompletableFuture<T> ignored = result.whenComplete((done, failure) -> cancel.run());
+		}
+		return result;
+	}
+
+	/**
 	 * Waits for a result.
 	 * @param result what to wait for
 	 * @param nanos the maximum time by this clock, in nanoseconds

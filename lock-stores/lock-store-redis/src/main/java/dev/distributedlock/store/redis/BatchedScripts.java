@@ -18,16 +18,14 @@ package dev.distributedlock.store.redis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
 
-import dev.distributedlock.Ticker;
 import dev.distributedlock.internal.call.CommandGroup;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.redis.Colocation.Scope;
 
@@ -67,7 +65,7 @@ final class BatchedScripts {
 
 	private final Queue<WaitingCall> waiting = new ConcurrentLinkedQueue<>();
 
-	private final Ticker ticker = Ticker.system();
+	private final Timeline time;
 
 	/** The times at which the in-flight scripts were sent; zero for a free place. */
 	private final AtomicLongArray places = new AtomicLongArray(MAX_WITH_GROUPS);
@@ -80,8 +78,6 @@ final class BatchedScripts {
 
 	private final Colocation colocation;
 
-	private final Executor later = CompletableFuture.delayedExecutor(MAX_PLACE_NANOS, TimeUnit.NANOSECONDS);
-
 	/** A single instance, so that a group runs it only once. */
 	private final Runnable endOfGroup = this::sendGroup;
 
@@ -90,7 +86,8 @@ final class BatchedScripts {
 	 * @param sender sends a script, or a batch
 	 * @param batches whether one script may contain several locks
 	 */
-	BatchedScripts(Consumer<ScriptCall> sender, boolean batches, Colocation colocation) {
+	BatchedScripts(Consumer<ScriptCall> sender, boolean batches, Colocation colocation, Timeline time) {
+		this.time = time;
 		this.colocation = colocation;
 		this.sender = sender;
 		this.batches = batches;
@@ -107,7 +104,7 @@ final class BatchedScripts {
 			send(call, place);
 		}
 		else {
-			this.waiting.add(new WaitingCall(call, this.ticker.nanos(), CommandDeadline.current()));
+			this.waiting.add(new WaitingCall(call, this.time.nanos(), CommandDeadline.current()));
 			CommandGroup.whenComplete(this.endOfGroup);
 			sendWaiting(MAX_IN_FLIGHT);
 		}
@@ -128,7 +125,7 @@ final class BatchedScripts {
 			long place = takePlace(places);
 			if (place == 0) {
 				if (this.lookPlanned.compareAndSet(false, true)) {
-					this.later.execute(this::check);
+					Runnable ignored = this.time.after(MAX_PLACE_NANOS, this::check);
 				}
 				return;
 			}
@@ -153,7 +150,7 @@ final class BatchedScripts {
 	 * none.
 	 */
 	private long takePlace(int places) {
-		long now = this.ticker.nanos() | 1;
+		long now = this.time.nanos() | 1;
 		for (int i = 0; i < places; i++) {
 			long since = this.places.get(i);
 			if ((since == 0 || now - since >= MAX_PLACE_NANOS) && this.places.compareAndSet(i, since, now)) {
@@ -178,7 +175,7 @@ final class BatchedScripts {
 			if (next == null) {
 				break;
 			}
-			if (!next.isOverdue(this.ticker.nanos())) {
+			if (!next.isOverdue(this.time.nanos())) {
 				calls.add(next.call());
 			}
 			else {

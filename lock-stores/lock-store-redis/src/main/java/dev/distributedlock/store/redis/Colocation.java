@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.Ticker;
+import dev.distributedlock.internal.concurrent.Timeline;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +53,7 @@ final class Colocation {
 
 	private final RedisTransport transport;
 
-	private final Ticker ticker;
+	private final Timeline time;
 
 	private volatile Scope scope = Scope.UNKNOWN;
 
@@ -64,10 +64,10 @@ final class Colocation {
 
 	private long dueAt;
 
-	Colocation(RedisKeys keys, RedisTransport transport, Ticker ticker) {
+	Colocation(RedisKeys keys, RedisTransport transport, Timeline time) {
 		this.keys = keys;
 		this.transport = transport;
-		this.ticker = ticker;
+		this.time = time;
 	}
 
 	/** Returns the known scope without contacting the server. */
@@ -93,7 +93,7 @@ final class Colocation {
 	}
 
 	private synchronized boolean isDue() {
-		return this.check == null || this.ticker.nanos() - this.dueAt >= 0;
+		return this.check == null || this.time.nanos() - this.dueAt >= 0;
 	}
 
 	/**
@@ -110,9 +110,9 @@ final class Colocation {
 			this.check = result;
 			// Sending commands one by one is better than making them wait for a slow
 			// check.
-			this.brief = result.exceptionally((failure) -> this.scope)
-				.completeOnTimeout(Scope.UNKNOWN, 1, TimeUnit.SECONDS);
-			this.dueAt = this.ticker.nanos() + REPEAT_NANOS;
+			this.brief = this.time.completeOnTimeout(result.exceptionally((failure) -> this.scope), Scope.UNKNOWN,
+					TimeUnit.SECONDS.toNanos(1));
+			this.dueAt = this.time.nanos() + REPEAT_NANOS;
 		}
 		CompletionStage<?> ignored = check()
 			.thenCompose((found) -> (found != Scope.UNKNOWN) ? CompletableFuture.completedStage(found) : check())
@@ -147,7 +147,7 @@ final class Colocation {
 	}
 
 	private synchronized void retrySoon() {
-		this.dueAt = this.ticker.nanos() + RETRY_NANOS;
+		this.dueAt = this.time.nanos() + RETRY_NANOS;
 	}
 
 	/**

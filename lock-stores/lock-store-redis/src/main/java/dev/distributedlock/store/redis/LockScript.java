@@ -151,7 +151,7 @@ enum LockScript {
 		}
 	}
 
-	private static String sha1(String text) {
+	static String sha1(String text) {
 		try {
 			byte[] digest = MessageDigest.getInstance("SHA-1").digest(text.getBytes(StandardCharsets.UTF_8));
 			return HexFormat.of().formatHex(digest);

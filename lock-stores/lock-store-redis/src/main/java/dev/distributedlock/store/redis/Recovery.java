@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.internal.StoreRecoveringException;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.internal.concurrent.TimerThread;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.LockStore;
@@ -84,7 +85,7 @@ final class Recovery {
 
 	private static final long LEAVE_MILLIS = 500;
 
-	private final TimerThread timer = new TimerThread("distributed-lock-redis-heartbeat");
+	private final Timeline timer;
 
 	private final StoreListeners listeners = new StoreListeners();
 
@@ -138,7 +139,8 @@ final class Recovery {
 	private long reviewedAt;
 
 	Recovery(RedisTransport transport, RedisKeys keys, Colocation colocation, RecentReleases releases, ServerInfo facts,
-			RecoveryOptions options) {
+			RecoveryOptions options, Timeline timer) {
+		this.timer = timer;
 		this.transport = transport;
 		this.keys = keys;
 		this.colocation = colocation;
@@ -199,7 +201,7 @@ final class Recovery {
 				return;
 			}
 			this.ticking = this.timer.every(this.tickNanos, this::tick);
-			first = new CompletableFuture<Boolean>().completeOnTimeout(false, 1, TimeUnit.SECONDS);
+			first = this.timer.completeOnTimeout(new CompletableFuture<>(), false, TimeUnit.SECONDS.toNanos(1));
 			this.joined = first;
 		}
 		CompletionStage<?> ignored = beat((bucket) -> true).thenRun(() -> first.complete(true));
@@ -406,10 +408,8 @@ final class Recovery {
 
 	/** Resends releases, so that released locks do not appear busy after a recovery. */
 	CompletionStage<?> resendReleases() {
-		return this.releases.resendAll()
-			.thenApply((sent) -> true)
-			.toCompletableFuture()
-			.completeOnTimeout(false, RELEASES_NANOS, TimeUnit.NANOSECONDS);
+		return this.timer.completeOnTimeout(this.releases.resendAll().thenApply((sent) -> true).toCompletableFuture(),
+				false, RELEASES_NANOS);
 	}
 
 	/** Ends the report and wakes the waiters, if the last bucket has recovered. */
@@ -459,14 +459,16 @@ final class Recovery {
 			}
 			cancel.run();
 			this.ticking = null;
-			this.timer.retire();
+			if (this.timer instanceof TimerThread thread) {
+				thread.retire();
+			}
 		}
-		return CompletableFuture
+		CompletableFuture<Boolean> all = CompletableFuture
 			.allOf(this.memberships.stream()
 				.map((membership) -> membership.leave().toCompletableFuture())
 				.toArray(CompletableFuture<?>[]::new))
-			.handle((left, failure) -> true)
-			.completeOnTimeout(false, LEAVE_MILLIS, TimeUnit.MILLISECONDS);
+			.handle((left, failure) -> true);
+		return this.timer.completeOnTimeout(all, false, TimeUnit.MILLISECONDS.toNanos(LEAVE_MILLIS));
 	}
 
 	/** Stops for good. */
@@ -476,7 +478,9 @@ final class Recovery {
 		}
 		return stop().thenRun(() -> {
 			switchOff("the store is closed");
-			this.timer.close();
+			if (this.timer instanceof TimerThread thread) {
+				thread.close();
+			}
 		});
 	}
 

@@ -32,8 +32,9 @@ import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StoredLock;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.internal.call.CommandGroup;
+import dev.distributedlock.internal.concurrent.Timeline;
+import dev.distributedlock.internal.concurrent.TimerThread;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.LockStore;
@@ -72,9 +73,9 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 
 	private final LockListing listing;
 
-	private final QueuePositions places = new QueuePositions(Ticker.system());
+	private final QueuePositions places;
 
-	private final RecentReleases releases = new RecentReleases(Ticker.system());
+	private final RecentReleases releases;
 
 	/** Whether the client follows failovers, as with Sentinel. */
 	private final boolean followsMaster;
@@ -89,13 +90,19 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 	private volatile Map.@Nullable Entry<String, String> mark;
 
 	RedisLockStore(RedisTransport transport, RedisKeys keys, RecoveryOptions recovery) {
+		this(transport, keys, recovery, new TimerThread("distributed-lock-redis-heartbeat"));
+	}
+
+	RedisLockStore(RedisTransport transport, RedisKeys keys, RecoveryOptions recovery, Timeline time) {
+		this.places = new QueuePositions(time);
+		this.releases = new RecentReleases(time);
 		this.traits = traits(transport);
 		this.keys = keys;
 		this.transport = transport;
-		this.colocation = new Colocation(keys, transport, Ticker.system());
+		this.colocation = new Colocation(keys, transport, time);
 		this.recovery = new Recovery(transport, keys, this.colocation, this.releases, this.facts,
-				Objects.requireNonNull(recovery, "'recovery' must not be null"));
-		this.batched = new BatchedScripts(this.recovery::send, transport.batches(), this.colocation);
+				Objects.requireNonNull(recovery, "'recovery' must not be null"), time);
+		this.batched = new BatchedScripts(this.recovery::send, transport.batches(), this.colocation, time);
 		this.renewals = new Renewals(keys, transport, this.recovery::send, this.colocation);
 		this.listing = new LockListing(keys, transport);
 		this.followsMaster = !transport.isCluster() && transport.countsListeners().equals("0");
@@ -372,6 +379,11 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 	 */
 	public long recoveries(RecoveryOutcome outcome) {
 		return this.recovery.count(outcome);
+	}
+
+	/** Lets a simulation stop the store without blocking its only thread. */
+	Recovery recovery() {
+		return this.recovery;
 	}
 
 	/** Leaves the roster until the next command. Waits for at most half a second. */

@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import dev.distributedlock.internal.Internal;
+import dev.distributedlock.internal.concurrent.Timeline;
 import org.redisson.api.RedissonClient;
 
 /**
@@ -83,6 +84,10 @@ public final class RedissonLockStore extends RedisLockStore {
 
 	RedissonLockStore(RedisTransport transport, RedisKeys keys, RecoveryOptions recovery) {
 		super(transport, keys, recovery);
+	}
+
+	RedissonLockStore(RedisTransport transport, RedisKeys keys, RecoveryOptions recovery, Timeline time) {
+		super(transport, keys, recovery, time);
 	}
 
 	private static RedisTransport transport(RedissonClient client, RedisKeys keys, int replicas) {

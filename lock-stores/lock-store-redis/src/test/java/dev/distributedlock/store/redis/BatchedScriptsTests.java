@@ -20,8 +20,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import dev.distributedlock.Ticker;
 import dev.distributedlock.internal.call.CommandGroup;
+import dev.distributedlock.internal.concurrent.Timeline;
+import dev.distributedlock.internal.concurrent.TimerThread;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,8 +43,9 @@ class BatchedScriptsTests {
 
 	@Test
 	void commandsOfAGroupDoNotWaitForAResponse() {
+		Timeline time = new TimerThread("test");
 		BatchedScripts scripts = new BatchedScripts(this.sent::add, true,
-				new Colocation(new RedisKeys("lock"), this.transport, Ticker.system()));
+				new Colocation(new RedisKeys("lock"), this.transport, time), time);
 		CommandGroup.send(() -> {
 			for (int i = 0; i < 128; i++) {
 				scripts.send(new ScriptCall(LockScript.TAKE, List.of("key" + i), new String[0], (reply, failure) -> {

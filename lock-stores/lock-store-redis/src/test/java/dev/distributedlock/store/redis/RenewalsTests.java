@@ -23,8 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.Ticker;
 import dev.distributedlock.internal.call.CommandGroup;
+import dev.distributedlock.internal.concurrent.TimerThread;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,7 +42,7 @@ class RenewalsTests {
 				new Class<?>[] { RedisTransport.class }, (proxy, method, arguments) -> answer(method, arguments));
 		RedisKeys keys = new RedisKeys("lock");
 		Renewals renewals = new Renewals(keys, transport, (call) -> transport.send(call.with("gate", "epoch")),
-				new Colocation(keys, transport, Ticker.system()));
+				new Colocation(keys, transport, new TimerThread("test")));
 		List<Object> replies = new ArrayList<>();
 		CommandGroup.send(() -> {
 			Stream.of("moved", "held")
