@@ -15,18 +15,24 @@
  */
 package dev.distributedlock.engine;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.StringWriter;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import javax.tools.FileObject;
 import javax.tools.ForwardingJavaFileManager;
@@ -37,17 +43,20 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
+import dev.distributedlock.engine.AdmissionControl.Kind;
+import org.jspecify.annotations.Nullable;
+
 /**
- * The engine compiled from changed sources, together with the simulator that runs it. New
- * copies of the classes in this package are loaded.
+ * The engine or the Redis store with changed sources, together with the simulator that
+ * runs it. New copies of the classes in their packages are loaded.
  */
-final class ChangedEngine extends ClassLoader {
+public final class ChangedEngine extends ClassLoader {
 
-	private static final String PACKAGE = ChangedEngine.class.getPackageName();
+	private static final String ENGINE = "dev/distributedlock/engine/";
 
-	private static final Path SOURCES = Path.of("../../lock-core", "src", "main", "java")
-		.resolve(PACKAGE.replace('.', '/'));
+	private static final String REDIS = "dev/distributedlock/store/redis/";
 
+	/** The changed classes and scripts, by their resource names. */
 	private final Map<String, byte[]> changed;
 
 	private ChangedEngine(Map<String, byte[]> changed) {
@@ -62,25 +71,42 @@ final class ChangedEngine extends ClassLoader {
 	 * @param replacement the new text
 	 */
 	static ChangedEngine of(String type, String original, String replacement) throws IOException {
-		return of(Map.of(type, (source) -> {
-			String found = source.replaceAll("\\s+", " ");
-			String wanted = original.replaceAll("\\s+", " ");
-			int at = found.indexOf(wanted);
-			if (at < 0 || found.indexOf(wanted, at + 1) >= 0) {
-				throw new IllegalStateException("Not once in " + type + ": " + original);
-			}
-			return found.substring(0, at) + replacement + found.substring(at + wanted.length());
-		}));
+		return of(Map.of(type, (source) -> replaceOnce(source, original, replacement)));
+	}
+
+	/** Does the same for a Java or Lua file of the Redis store. */
+	public static ChangedEngine ofRedis(String file, String original, String replacement) throws IOException {
+		Path sources = Path.of("../../lock-stores/lock-store-redis/src/main");
+		if (file.endsWith(".lua")) {
+			String script = Files.readString(sources.resolve("resources/" + REDIS + file));
+			return new ChangedEngine(
+					Map.of(REDIS + file, replaceOnce(script, original, replacement).getBytes(StandardCharsets.UTF_8)));
+		}
+		String code = readCode(sources.resolve("java/" + REDIS + file));
+		return new ChangedEngine(compile(Map.of(file.replace(".java", ""), replaceOnce(code, original, replacement))));
+	}
+
+	/** Line breaks and indentation do not matter. */
+	private static String replaceOnce(String source, String original, String replacement) {
+		Matcher matcher = Pattern
+			.compile(Stream.of(original.split("\\s+")).map(Pattern::quote).collect(Collectors.joining("\\s+")))
+			.matcher(source);
+		if (matcher.results().count() != 1) {
+			throw new IllegalStateException("Not once in the source: " + original);
+		}
+		return matcher.replaceFirst(Matcher.quoteReplacement(replacement));
+	}
+
+	/** Removes the comments, which might contain the text to replace. */
+	private static String readCode(Path file) throws IOException {
+		return Files.readString(file).replaceAll("(?s)/\\*.*?\\*/", "").replaceAll("//[^\n]*", "");
 	}
 
 	/** Changes several sources. */
 	static ChangedEngine of(Map<String, UnaryOperator<String>> changes) throws IOException {
 		Map<String, String> sources = new HashMap<>();
 		for (Map.Entry<String, UnaryOperator<String>> change : changes.entrySet()) {
-			String source = Files.readString(SOURCES.resolve(change.getKey() + ".java"));
-			// Comments might contain the text to replace, and line breaks must not
-			// matter.
-			String code = source.replaceAll("(?s)/\\*.*?\\*/", "").replaceAll("//[^\n]*", "");
+			String code = readCode(Path.of("../../lock-core/src/main/java", ENGINE, change.getKey() + ".java"));
 			sources.put(change.getKey(), change.getValue().apply(code));
 		}
 		return new ChangedEngine(compile(sources));
@@ -104,7 +130,7 @@ final class ChangedEngine extends ClassLoader {
 
 	@Override
 	protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-		if (!name.startsWith(PACKAGE + ".")) {
+		if (Stream.of(ENGINE, REDIS).noneMatch(name.replace('.', '/')::startsWith)) {
 			return super.loadClass(name, resolve);
 		}
 		synchronized (getClassLoadingLock(name)) {
@@ -113,20 +139,27 @@ final class ChangedEngine extends ClassLoader {
 		}
 	}
 
+	@Override
+	public @Nullable InputStream getResourceAsStream(String name) {
+		byte[] content = this.changed.get(name);
+		return (content != null) ? new ByteArrayInputStream(content) : super.getResourceAsStream(name);
+	}
+
 	private Class<?> define(String name) throws ClassNotFoundException {
-		byte[] code = this.changed.get(name);
-		if (code == null) {
-			try (InputStream original = getParent().getResourceAsStream(name.replace('.', '/') + ".class")) {
-				if (original == null) {
-					throw new ClassNotFoundException(name);
-				}
-				code = original.readAllBytes();
+		try (InputStream content = getResourceAsStream(resource(name))) {
+			if (content == null) {
+				throw new ClassNotFoundException(name);
 			}
-			catch (IOException ex) {
-				throw new ClassNotFoundException(name, ex);
-			}
+			byte[] code = content.readAllBytes();
+			return defineClass(name, code, 0, code.length);
 		}
-		return defineClass(name, code, 0, code.length);
+		catch (IOException ex) {
+			throw new ClassNotFoundException(name, ex);
+		}
+	}
+
+	private static String resource(String className) {
+		return className.replace('.', '/') + ".class";
 	}
 
 	private static Map<String, byte[]> compile(Map<String, String> sources) throws IOException {
@@ -154,8 +187,7 @@ final class ChangedEngine extends ClassLoader {
 			};
 			List<InMemory> units = sources.entrySet()
 				.stream()
-				.map((source) -> new InMemory(PACKAGE + '.' + source.getKey(), JavaFileObject.Kind.SOURCE,
-						source.getValue()))
+				.map((source) -> new InMemory(source.getKey(), JavaFileObject.Kind.SOURCE, source.getValue()))
 				.toList();
 			List<String> options = List.of("-proc:none", "-nowarn", "-parameters", "-cp",
 					System.getProperty("java.class.path"));
@@ -164,7 +196,7 @@ final class ChangedEngine extends ClassLoader {
 			}
 		}
 		Map<String, byte[]> code = new HashMap<>();
-		classes.forEach((name, bytes) -> code.put(name, bytes.toByteArray()));
+		classes.forEach((name, bytes) -> code.put(resource(name), bytes.toByteArray()));
 		return code;
 	}
 

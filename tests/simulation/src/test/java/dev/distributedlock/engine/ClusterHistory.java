@@ -66,7 +66,7 @@ final class ClusterHistory {
 			this.keys.add(LockKey.of("k", i));
 		}
 		for (int i = 0; i < 2 + random.nextInt(2); i++) {
-			this.nodes.add(new SimulatedNode(this.time, this.store, this.checks, i, this.keys));
+			this.nodes.add(new SimulatedNode(this.time, this.store, this.checks, i, Workload.busy(this.keys, errors)));
 		}
 	}
 
@@ -143,7 +143,7 @@ final class ClusterHistory {
 				node.crash();
 			}
 			case 3 -> this.store.clear();
-			case 4 -> node.endSession();
+			case 4 -> this.store.endSession(node.instance());
 			case 5 -> this.store.jump(random.nextInt(3000) * MS);
 			default -> node.lossy((node.lossy() > 0) ? 0 : random.nextDouble() * 0.3);
 		}

@@ -29,7 +29,7 @@ import dev.distributedlock.LockRequest;
 /**
  * The rules that every history of a cluster must follow.
  */
-final class HistoryChecks {
+public final class HistoryChecks {
 
 	private static final long MS = VirtualTime.MS;
 
@@ -41,7 +41,7 @@ final class HistoryChecks {
 
 	private final VirtualTime time;
 
-	private final SimulatedStore store;
+	private final StoreUnderTest store;
 
 	private final boolean errors;
 
@@ -69,7 +69,9 @@ final class HistoryChecks {
 
 	private int sections;
 
-	HistoryChecks(VirtualTime time, SimulatedStore store, boolean errors) {
+	private int excused;
+
+	public HistoryChecks(VirtualTime time, StoreUnderTest store, boolean errors) {
 		this.time = time;
 		this.store = store;
 		this.errors = errors;
@@ -85,12 +87,12 @@ final class HistoryChecks {
 		return this.load;
 	}
 
-	void endLoad() {
+	public void endLoad() {
 		this.load = false;
 	}
 
 	/** Called when the faults end. */
-	void calm() {
+	public void calm() {
 		this.calmSince = this.time.now();
 	}
 
@@ -98,15 +100,20 @@ final class HistoryChecks {
 		return this.time.now() < this.calmSince;
 	}
 
-	int sections() {
+	public int sections() {
 		return this.sections;
 	}
 
-	List<String> violations() {
+	/** Returns the number of sections whose lock the store was allowed to lose. */
+	public int excused() {
+		return this.excused;
+	}
+
+	public List<String> violations() {
 		return this.violations;
 	}
 
-	private void violation(String what) {
+	public void violation(String what) {
 		this.violations.add(what + " @" + this.time.now() / MS);
 	}
 
@@ -135,7 +142,7 @@ final class HistoryChecks {
 		if (fresh.maxHolders() == 1) {
 			Long last = this.lastTokens.get(fresh.key());
 			this.lastTokens.merge(fresh.key(), section.token, Math::max);
-			if (last != null && section.token <= last && !fresh.isForgotten(this.store.lastFault())) {
+			if (last != null && section.token <= last && !fresh.isForgotten(this.store)) {
 				violation("token " + section.token + " after " + last + ": " + fresh);
 			}
 		}
@@ -151,7 +158,7 @@ final class HistoryChecks {
 		List<OpenSection> holders = new ArrayList<>(List.of(fresh));
 		for (OpenSection other : this.open) {
 			if (other.section() != fresh.section() && other.key().equals(fresh.key()) && other.believes()
-					&& !other.isForgotten(this.store.lastFault()) && !fresh.isForgotten(this.store.lastFault())) {
+					&& !other.isForgotten(this.store) && !fresh.isForgotten(this.store)) {
 				holders.add(other);
 				limit = Math.min(limit, other.maxHolders());
 			}
@@ -163,6 +170,7 @@ final class HistoryChecks {
 
 	void left(OpenSection closing) {
 		this.open.remove(closing);
+		this.excused += closing.isForgotten(this.store) ? 1 : 0;
 		checkLoss(closing);
 		CriticalSection section = closing.section();
 		if (closing.believes()) {
@@ -177,7 +185,7 @@ final class HistoryChecks {
 	 * granted.
 	 */
 	private void checkLoss(OpenSection section) {
-		if (!section.markLost() || section.isForgotten(this.store.lastFault())) {
+		if (!section.markLost() || section.isForgotten(this.store)) {
 			return;
 		}
 		SimulatedNode node = section.node();
@@ -228,7 +236,7 @@ final class HistoryChecks {
 	}
 
 	/** Called when the store has changed a lock. */
-	void changed(LockKey key) {
+	public void changed(LockKey key) {
 		if (this.store.isFree(key)) {
 			this.freeSince.putIfAbsent(key, this.time.now());
 		}
@@ -238,17 +246,17 @@ final class HistoryChecks {
 	}
 
 	/** Called after each step. */
-	void step(long number) {
+	public void step(long number) {
 		if ((number & 3) == 0) {
 			this.kept.values().removeIf((until) -> until <= this.time.now());
 			for (OpenSection section : this.kept.keySet()) {
-				if (!section.isForgotten(this.store.lastFault()) && !this.store.holds(section.key(), section.owner())) {
+				if (!section.isForgotten(this.store) && !this.store.holds(section.key(), section.owner())) {
 					violation("free before its minimum hold time is over: " + section);
 				}
 			}
 			for (OpenSection section : this.open) {
 				checkLoss(section);
-				if (section.believes() && !section.isForgotten(this.store.lastFault())
+				if (section.believes() && !section.isForgotten(this.store)
 						&& !this.store.holds(section.key(), section.owner()) && section.report()) {
 					violation("believes in what the store has not: " + section);
 				}
@@ -260,7 +268,7 @@ final class HistoryChecks {
 	 * Checks periodically for locks that are held for no caller and for unreported
 	 * losses.
 	 */
-	void inspect(List<SimulatedNode> nodes) {
+	public void inspect(List<SimulatedNode> nodes) {
 		for (SimulatedNode node : nodes) {
 			// A node whose pause ends at this moment has not run yet.
 			if (node.pausedUntil() >= this.time.now()) {
@@ -278,7 +286,7 @@ final class HistoryChecks {
 			.forEach((node) -> lockedForNobody(owner, before.getOrDefault(owner, this.time.now()))));
 		for (OpenSection section : this.open) {
 			long over = -section.section().remaining(section.node().clock());
-			if (section.believes() && section.maxHolders() == 1 && !section.isForgotten(this.store.lastFault())
+			if (section.believes() && section.maxHolders() == 1 && !section.isForgotten(this.store)
 					&& section.node().clusterTime(-over) > this.store.remaining(section.key()) + MS) {
 				violation("relies on more time than the store gives: " + section);
 			}
@@ -302,7 +310,7 @@ final class HistoryChecks {
 	}
 
 	/** Called when the store may have granted a lease that only its expiry can end. */
-	void allowUntilExpiry(String owner, long lease) {
+	public void allowUntilExpiry(String owner, long lease) {
 		this.allowedUntil.put(owner, this.time.now() + lease);
 	}
 
@@ -333,9 +341,9 @@ final class HistoryChecks {
 	}
 
 	/** Called at the end, when there are no more callers. */
-	void end(List<SimulatedNode> nodes) {
+	public void end(List<SimulatedNode> nodes) {
 		for (SimulatedNode node : nodes) {
-			if (!node.engine().locks().all().isEmpty() || !node.engine().pendingReleases().isEmpty()) {
+			if (!node.isIdle()) {
 				violation("left in a node: " + node.engine().locks().all().size() + " locks, "
 						+ node.engine().pendingReleases().size() + " pending releases");
 			}

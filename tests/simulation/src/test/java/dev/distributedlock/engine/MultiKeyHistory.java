@@ -84,7 +84,7 @@ final class MultiKeyHistory {
 		this.keys = IntStream.range(0, keys).mapToObj((i) -> LockKey.of("k", 1000 + i)).toList();
 		this.batches = batches;
 		for (int i = 0; i < 3; i++) {
-			this.nodes.add(new SimulatedNode(this.time, this.store, this.checks, i, this.keys));
+			this.nodes.add(new SimulatedNode(this.time, this.store, this.checks, i, Workload.busy(this.keys, errors)));
 		}
 	}
 

@@ -98,8 +98,8 @@ final class OpenSection {
 	}
 
 	/** Returns whether the store may have forgotten it or ended it early. */
-	boolean isForgotten(long storeFault) {
-		return this.node.clusterTime(section().grant.bid.startedAt) <= storeFault;
+	boolean isForgotten(StoreUnderTest store) {
+		return this.node.clusterTime(section().grant.bid.startedAt) <= store.lastFault(key());
 	}
 
 	/** Returns whether this is the first problem reported for this section. */

@@ -19,13 +19,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.LockStore;
@@ -34,14 +32,9 @@ import dev.distributedlock.store.StoreTraits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection between a node and the store. It loses, delays and duplicates commands,
- * responses and messages.
+ * The connection between a node and a {@link SimulatedStore}.
  */
 final class SimulatedLine implements LockStore {
-
-	static final long TIMEOUT = 500 * VirtualTime.MS;
-
-	private static final long LATEST = 900 * VirtualTime.MS;
 
 	private final VirtualTime time;
 
@@ -51,21 +44,19 @@ final class SimulatedLine implements LockStore {
 
 	private final HistoryChecks checks;
 
-	private final int life;
+	private final SimulatedNetwork network;
 
 	/** The times at which the releases of each owner have reached the store. */
 	private final Map<String, LongSummaryStatistics> releases = new HashMap<>();
 
 	private LockStore.@Nullable Subscription subscription;
 
-	private long lastArrival;
-
 	SimulatedLine(VirtualTime time, SimulatedStore store, SimulatedNode node, HistoryChecks checks) {
 		this.time = time;
 		this.store = store;
 		this.node = node;
 		this.checks = checks;
-		this.life = node.life();
+		this.network = new SimulatedNetwork(time, node, store.isLog());
 	}
 
 	@Override
@@ -126,63 +117,20 @@ final class SimulatedLine implements LockStore {
 	 */
 	private void attemptArrived(AcquireCommand attempt) {
 		LongSummaryStatistics arrivals = this.releases.get(attempt.owner());
-		if (arrivals != null && arrivals.getMax() - arrivals.getMin() >= this.node.clusterTime(TIMEOUT)) {
+		if (arrivals != null
+				&& arrivals.getMax() - arrivals.getMin() >= this.node.clusterTime(SimulatedNetwork.TIMEOUT)) {
 			this.checks.allowUntilExpiry(attempt.owner(), attempt.lease().toNanos());
 		}
-	}
-
-	private boolean isLost() {
-		return this.time.random.nextDouble() < this.node.lossy();
-	}
-
-	private static void again(Supplier<?> command) {
-		Object ignored = command.get();
 	}
 
 	private <T> CompletionStage<T> send(LockKey key, Supplier<T> command, Consumer<T> delivered) {
 		Faults.maybe(300);
 		this.store.received();
-		CompletableFuture<T> answer = new CompletableFuture<>();
-		boolean requestLost = isLost();
-		boolean replyLost = isLost();
-		boolean twice = isLost();
-		long there = transit();
-		long back = this.time.delay(this.node.lossy());
-		if (requestLost || replyLost || there + back > VirtualTime.MAX_ROUND_TRIP) {
-			this.node.disturbances.add(this.time.now(),
-					this.time.now() + ((requestLost || replyLost) ? TIMEOUT : there + back));
-		}
-		if (!requestLost) {
-			this.time.after(there, () -> {
-				T result = command.get();
-				this.checks.changed(key);
-				if (!replyLost && this.life == this.node.life()) {
-					this.time.after(this.node, back, () -> {
-						if (answer.complete(result)) {
-							delivered.accept(result);
-						}
-					});
-				}
-			});
-			// A client does not resend a command that got a response: no engine could
-			// detect the duplicate. A log rejects duplicates.
-			if (twice && replyLost && !this.store.isLog()) {
-				this.time.after(Math.min(LATEST, there + this.time.random.nextInt(400) * VirtualTime.MS),
-						() -> again(command));
-			}
-		}
-		this.time.after(this.node, TIMEOUT,
-				() -> answer.completeExceptionally(LockStoreException.retryable("no answer")));
-		return answer;
-	}
-
-	private long transit() {
-		long delay = this.time.delay(this.node.lossy());
-		if (!this.store.isLog()) {
-			return delay;
-		}
-		this.lastArrival = Math.max(this.lastArrival, this.time.now() + delay);
-		return this.lastArrival - this.time.now();
+		return this.network.send(() -> {
+			T result = command.get();
+			this.checks.changed(key);
+			return result;
+		}, command, delivered);
 	}
 
 	@Override
@@ -231,19 +179,12 @@ final class SimulatedLine implements LockStore {
 	}
 
 	private void deliver(Runnable message) {
-		if (this.life != this.node.life()) {
-			return;
-		}
-		if (!isLost()) {
-			this.time.after(this.node, this.time.delay(this.node.lossy()), message);
-		}
-		if (isLost()) {
-			this.time.after(this.node, this.time.random.nextInt(4000) * VirtualTime.MS, message);
-		}
+		this.network.deliver(message);
 	}
 
 	/** Called when the process at this end has died. */
-	void cut() {
+	@Override
+	public void close() {
 		if (this.subscription != null) {
 			this.subscription.close();
 		}

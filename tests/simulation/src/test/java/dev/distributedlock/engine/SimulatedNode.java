@@ -18,7 +18,9 @@ package dev.distributedlock.engine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -36,12 +38,14 @@ import dev.distributedlock.internal.concurrent.EventQueue;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.internal.hook.LockTracer;
 import dev.distributedlock.internal.hook.RequestThreads;
+import dev.distributedlock.store.LockStore;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An instance of a simulated cluster: an engine with its own clock, and callers of all
  * kinds. It can be paused, and it can die and restart.
  */
-final class SimulatedNode implements Timeline {
+public final class SimulatedNode implements Timeline {
 
 	private static final long MS = VirtualTime.MS;
 
@@ -49,13 +53,13 @@ final class SimulatedNode implements Timeline {
 
 	private final VirtualTime time;
 
-	private final SimulatedStore store;
+	private final StoreUnderTest store;
 
 	private final HistoryChecks checks;
 
 	private final int number;
 
-	private final List<LockKey> keys;
+	private final Workload workload;
 
 	/** The speed of its clock. */
 	private final double rate;
@@ -66,7 +70,7 @@ final class SimulatedNode implements Timeline {
 
 	private int maxPasses;
 
-	private SimulatedLine line;
+	private @Nullable LockStore line;
 
 	private Engine engine;
 
@@ -80,31 +84,38 @@ final class SimulatedNode implements Timeline {
 
 	private int callers;
 
+	private boolean draining;
+
 	/** A process that fails at startup is outside the scope of the simulation. */
 	private boolean booting;
 
-	SimulatedNode(VirtualTime time, SimulatedStore store, HistoryChecks checks, int number, List<LockKey> keys) {
+	public SimulatedNode(VirtualTime time, StoreUnderTest store, HistoryChecks checks, int number, Workload workload) {
 		this.time = time;
 		this.store = store;
 		this.checks = checks;
 		this.number = number;
-		this.keys = keys;
+		this.workload = workload;
 		this.rate = 1 + (time.random.nextDouble() - 0.5) * 0.008;
-		this.line = new SimulatedLine(time, store, this, checks);
 		this.engine = boot();
 		this.acquirer = acquirer();
 	}
 
-	private String prefix() {
-		return "n" + this.number + "x" + this.life;
+	/** Returns how the owners of all its processes begin. */
+	String instance() {
+		return "n" + this.number + "x";
+	}
+
+	/** Returns the name of its current process. */
+	public String prefix() {
+		return instance() + this.life;
 	}
 
 	private Engine boot() {
 		Random random = this.time.random;
 		this.life++;
 		this.callers = 0;
-		this.line = new SimulatedLine(this.time, this.store, this, this.checks);
-		Duration timeout = Duration.ofNanos(SimulatedLine.TIMEOUT);
+		this.line = this.store.connect(this, this.checks);
+		Duration timeout = Duration.ofNanos(SimulatedNetwork.TIMEOUT);
 		Rejections rejections = new Rejections(LockKeyDisplay.PLAIN, "simulated", timeout);
 		EventDispatcher listeners = new EventDispatcher(List.of(new Ear()), new EventQueue(this), this::later);
 		StoreGateway gateway = new StoreGateway(this.line, "simulated", this, timeout, rejections, listeners);
@@ -148,11 +159,11 @@ final class SimulatedNode implements Timeline {
 		return owner.startsWith(prefix() + "-");
 	}
 
-	boolean isPaused() {
+	public boolean isPaused() {
 		return this.pausedUntil > this.time.now();
 	}
 
-	long pausedUntil() {
+	public long pausedUntil() {
 		return this.pausedUntil;
 	}
 
@@ -160,15 +171,15 @@ final class SimulatedNode implements Timeline {
 		return this.everPaused;
 	}
 
-	double lossy() {
+	public double lossy() {
 		return this.lossy;
 	}
 
-	void lossy(double share) {
+	public void lossy(double share) {
 		this.lossy = share;
 	}
 
-	void pause(long nanos) {
+	public void pause(long nanos) {
 		this.pausedUntil = Math.max(this.pausedUntil, this.time.now() + nanos);
 		this.everPaused = true;
 		this.disturbances.add(this.time.now(), this.pausedUntil);
@@ -176,17 +187,35 @@ final class SimulatedNode implements Timeline {
 
 	/** Kills the process and starts another one. */
 	void crash() {
-		this.line.cut();
+		Objects.requireNonNull(this.line).close();
 		boot();
 		this.time.after(this, 100 * MS, this::work);
 	}
 
-	/**
-	 * Ends all grants of the instance in the store, including those of its former
-	 * processes.
-	 */
-	void endSession() {
-		this.store.endSession("n" + this.number + "x");
+	/** Kills the process for good. */
+	public void kill() {
+		this.checks.died(this);
+		this.life++;
+	}
+
+	/** Starts no further callers. */
+	public void drain() {
+		this.draining = true;
+	}
+
+	/** Returns whether the engine has no locks, and nothing to release. */
+	public boolean isIdle() {
+		return this.engine.locks().all().isEmpty() && this.engine.pendingReleases().isEmpty();
+	}
+
+	/** Records that the node cannot rely on the store for a time from now. */
+	public void disturb(long nanos) {
+		this.disturbances.add(this.time.now(), this.time.now() + nanos);
+	}
+
+	/** Acquires a lock for a caller that a test controls. */
+	public CompletableFuture<LockLease> acquire(LockRequest request) {
+		return this.acquirer.acquireAsync(request, null, LockTracer.NONE).toCompletableFuture();
 	}
 
 	/** Converts a time of this clock to the clock of the cluster. */
@@ -237,9 +266,9 @@ final class SimulatedNode implements Timeline {
 	}
 
 	/** Starts new callers repeatedly. */
-	void work() {
-		if (this.checks.load()) {
-			this.time.after(this, (1 + this.time.random.nextInt(40)) * MS, this::work);
+	public void work() {
+		if (this.checks.load() && !this.draining) {
+			this.time.after(this, (1 + this.time.random.nextInt(this.workload.maxGapMillis())) * MS, this::work);
 			if (this.callers < MAX_CALLERS) {
 				call(this.time.random);
 			}
@@ -247,8 +276,8 @@ final class SimulatedNode implements Timeline {
 	}
 
 	private void call(Random random) {
-		LockKey key = this.keys.get(random.nextInt(this.keys.size()));
-		long lease = List.of(150L, 400L, 2000L, this.checks.errors() ? 20_000L : 6000L).get(random.nextInt(4));
+		LockKey key = this.workload.keys().get(random.nextInt(this.workload.keys().size()));
+		long lease = this.workload.leaseMillis().get(random.nextInt(this.workload.leaseMillis().size()));
 		Duration wait = Duration.ofMillis((random.nextInt(5) == 0) ? 0 : 20 + random.nextInt(3000));
 		Duration least = Duration.ofMillis((random.nextInt(10) == 0) ? Math.min(lease, 120) : 0);
 		LockOptions options = LockOptions.builder()
@@ -317,7 +346,7 @@ final class SimulatedNode implements Timeline {
 				}
 			});
 			Duration wait = this.request.options().waitTime();
-			long budget = Math.max((wait != null) ? wait.toNanos() : 0, SimulatedLine.TIMEOUT);
+			long budget = Math.max((wait != null) ? wait.toNanos() : 0, SimulatedNetwork.TIMEOUT);
 			expectOutcome(call, budget, SimulatedNode.this.time.now());
 			if (this.random.nextInt(15) == 0) {
 				after(this.random.nextInt(500) * MS, () -> call.toCompletableFuture().cancel(false));
@@ -331,7 +360,7 @@ final class SimulatedNode implements Timeline {
 					return;
 				}
 				if (pausedUntil() > pausesAfter) {
-					expectOutcome(call, SimulatedLine.TIMEOUT, Long.MAX_VALUE);
+					expectOutcome(call, SimulatedNetwork.TIMEOUT, Long.MAX_VALUE);
 				}
 				else {
 					SimulatedNode.this.checks.overdue("no outcome within the budget");
@@ -354,7 +383,8 @@ final class SimulatedNode implements Timeline {
 				nest(lease);
 			}
 			// Faults at random times rarely hit the first moments of a section.
-			if (SimulatedNode.this.checks.allowsFaults() && this.random.nextInt(60) == 0) {
+			if (SimulatedNode.this.checks.allowsFaults()
+					&& this.random.nextInt(SimulatedNode.this.workload.sectionsPerPause()) == 0) {
 				pause(this.random.nextLong(open.configuredLease() * 2 / 3));
 			}
 		}
@@ -385,7 +415,7 @@ final class SimulatedNode implements Timeline {
 				// The next heartbeat completes the release.
 			}
 			if (section.allClosed()) {
-				expectRelease(section, 3 * SimulatedLine.TIMEOUT, SimulatedNode.this.time.now());
+				expectRelease(section, 3 * SimulatedNetwork.TIMEOUT, SimulatedNode.this.time.now());
 			}
 		}
 
@@ -397,7 +427,7 @@ final class SimulatedNode implements Timeline {
 					return;
 				}
 				if (pausedUntil() > pausesAfter) {
-					expectRelease(section, SimulatedLine.TIMEOUT, Long.MAX_VALUE);
+					expectRelease(section, SimulatedNetwork.TIMEOUT, Long.MAX_VALUE);
 				}
 				else {
 					SimulatedNode.this.checks.overdue("the release does not end");

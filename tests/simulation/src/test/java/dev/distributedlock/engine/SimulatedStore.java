@@ -37,7 +37,7 @@ import dev.distributedlock.store.memory.InMemoryLockStore;
  * The store of a simulated cluster: the in-memory store, with a clock that can jump, or a
  * log, whose leaders can change. Records all owners that were ever granted a lock.
  */
-final class SimulatedStore {
+final class SimulatedStore implements StoreUnderTest {
 
 	private final VirtualTime time;
 
@@ -90,7 +90,13 @@ final class SimulatedStore {
 		return this.commands;
 	}
 
-	long lastFault() {
+	@Override
+	public LockStore connect(SimulatedNode node, HistoryChecks checks) {
+		return new SimulatedLine(this.time, this, node, checks);
+	}
+
+	@Override
+	public long lastFault(LockKey key) {
 		return this.lastFault;
 	}
 
@@ -119,24 +125,25 @@ final class SimulatedStore {
 	}
 
 	/**
-	 * Returns whether an owner holds a lock. Uses a renewal, which never shortens a
-	 * lease.
+	 * Uses a renewal, which never shortens a lease.
 	 */
-	boolean holds(LockKey key, String owner) {
+	@Override
+	public boolean holds(LockKey key, String owner) {
 		return renew(key, owner, LockStore.ANY_GRANT, Duration.ofNanos(1));
 	}
 
-	/** Returns how long the store keeps an exclusive lock, in nanoseconds. */
-	long remaining(LockKey key) {
+	@Override
+	public long remaining(LockKey key) {
 		return now(this.store.holder(key)).map(LockHolder::remaining).orElse(Duration.ZERO).toNanos();
 	}
 
-	boolean isFree(LockKey key) {
+	@Override
+	public boolean isFree(LockKey key) {
 		return now(this.store.holder(key)).isEmpty();
 	}
 
-	/** Performs the action for each held lock and its owner. */
-	void forEachHeld(BiConsumer<LockKey, String> action) {
+	@Override
+	public void forEachHeld(BiConsumer<LockKey, String> action) {
 		Iterator<Map.Entry<String, LockKey>> known = this.owners.entrySet().iterator();
 		while (known.hasNext()) {
 			Map.Entry<String, LockKey> entry = known.next();
@@ -149,7 +156,8 @@ final class SimulatedStore {
 		}
 	}
 
-	int size() {
+	@Override
+	public int size() {
 		return (this.store instanceof SimulatedLog log) ? log.size() : ((InMemoryLockStore) this.store).size();
 	}
 

@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
  * The time of a simulated cluster, which runs tasks in order on one thread. Tasks of a
  * paused node wait for it, and tasks of a dead node are dropped.
  */
-final class VirtualTime {
+public final class VirtualTime {
 
-	static final long MS = 1_000_000;
+	public static final long MS = 1_000_000;
 
 	/** The longest round trip on a healthy connection. */
-	static final long MAX_ROUND_TRIP = 5 * MS;
+	public static final long MAX_ROUND_TRIP = 5 * MS;
 
-	final Random random;
+	public final Random random;
 
 	private final PriorityQueue<Task> tasks = new PriorityQueue<>(
 			Comparator.comparingLong(Task::at).thenComparingLong(Task::number));
@@ -41,21 +41,21 @@ final class VirtualTime {
 
 	private long numbers;
 
-	VirtualTime(long seed) {
+	public VirtualTime(long seed) {
 		this.random = new Random(seed);
 	}
 
-	long now() {
+	public long now() {
 		return this.now;
 	}
 
 	/** Runs a task of the store or the network later. */
-	void after(long delay, Runnable task) {
+	public void after(long delay, Runnable task) {
 		after(null, delay, task);
 	}
 
 	/** Runs a task of a node later. */
-	void after(@Nullable SimulatedNode node, long delay, Runnable task) {
+	public void after(@Nullable SimulatedNode node, long delay, Runnable task) {
 		long at = this.now + Math.max(0, Math.min(delay, Long.MAX_VALUE / 8));
 		this.tasks.add(new Task(at, this.numbers++, node, (node != null) ? node.life() : 0, task));
 	}
@@ -73,7 +73,7 @@ final class VirtualTime {
 	 * Runs the next task that is due.
 	 * @return whether there was a task before the given end
 	 */
-	boolean step(long end) {
+	public boolean step(long end) {
 		Task task = this.tasks.peek();
 		if (task == null || task.at > end) {
 			this.now = Math.max(this.now, end);
