@@ -8,7 +8,7 @@
 	</parent>
 	<artifactId>lock-simulation-tests</artifactId>
 	<name>Distributed Lock: simulation</name>
-	<description>Deterministic simulation and model checking of the engine</description>
+	<description>Deterministic simulation and model checking of the engine and the Redis store</description>
 
 	<properties>
 		<test.forks>2</test.forks>
@@ -19,6 +19,23 @@
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-store-support</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>dev.distributedlock</groupId>
+			<artifactId>lock-store-redis</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<!-- Runs the scripts of the Redis store on a model of Redis. -->
+			<groupId>org.luaj</groupId>
+			<artifactId>luaj-jse</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<!-- Runs tests against planted bugs. -->
+			<groupId>org.junit.platform</groupId>
+			<artifactId>junit-platform-launcher</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

@@ -1,0 +1,185 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.store.redis;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.redis.RedisModel.Origin;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * What happens to grants during a recovery, in orders that random histories rarely reach.
+ */
+class SimulatedReclaimTests extends RecoveryScenario {
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void laterOfTwoClaimsWins(boolean laterArrivesFirst) {
+		Acquired earlier = acquire(this.first, attempt("a"));
+		delayResponse(this.first, LockScript.RELEASE);
+		CompletionStage<?> ignored = this.first.store.release(KEY, "a", earlier.token());
+		run(10);
+		Acquired later = acquire(this.second, attempt("b"));
+		restart(laterArrivesFirst ? this.second : this.first);
+		run(1_000);
+		follow(all());
+		run(1_000);
+		assertThat(renew(this.second, "b", later)).isTrue();
+		assertThat(outcomes(this.first)).containsExactly(RecoveryOutcome.COMPLETE);
+	}
+
+	@Test
+	void releaseDuringARecoveryGrantsNothingToTheQueue() {
+		List<String> offers = offers(this.second);
+		Acquired held = acquire(this.first, attempt("a"));
+		await(this.second.store.acquire(waiting("b", 1)));
+		failOver(master().successor(Origin.REPLICA), this.first, this.second);
+		assertThat(await(this.first.store.release(KEY, "a", held.token()))).isTrue();
+		assertThat(holders()).isEmpty();
+		assertThat(offers).isEmpty();
+	}
+
+	/** A thread may be admitted in one epoch, and send its script in the next. */
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2 })
+	void serverRejectsAnAttemptDuringARecovery(int permits) {
+		List<ScriptCall> calls = new ArrayList<>();
+		this.first.interceptor = (call) -> {
+			calls.add(call);
+			return null;
+		};
+		CompletionStage<?> ignored = this.first.store.acquire(waiting("a", permits));
+		this.first.interceptor = (call) -> call;
+		restart(this.first);
+		run(1_000);
+		String[] arguments = calls.get(0).arguments();
+		arguments[arguments.length - 1] = '\u0001' + gate().substring(0, gate().indexOf(' '));
+		this.first.send(calls.get(0));
+		run(10);
+		assertThat(holders()).isEmpty();
+	}
+
+	@Test
+	void responseOfAnOldMasterDoesNotCount() {
+		Runnable response = delayResponse(this.first, LockScript.TAKE);
+		CompletionStage<AcquireResult> result = this.first.store.acquire(attempt("a"));
+		run(10);
+		restart(all());
+		acquire(this.second, attempt("b"));
+		response.run();
+		assertThat(await(result)).isInstanceOf(AcquireResult.Denied.class);
+	}
+
+	@Test
+	void messageOfAnOldMasterIsNoOffer() {
+		List<String> offers = offers(this.second);
+		List<String> messages = new ArrayList<>();
+		Consumer<String> subscriber = Objects
+			.requireNonNull(master().subscribers.put(this.second.channel(), messages::add));
+		Acquired held = acquire(this.first, attempt("a"));
+		await(this.second.store.acquire(waiting("b", 1)));
+		await(this.first.store.release(KEY, "a", held.token()));
+		restart(all());
+		run(1_000);
+		subscriber.accept(messages.get(0));
+		run(10);
+		assertThat(offers).isEmpty();
+	}
+
+	@Test
+	void revokedGrantIsNotReclaimed() {
+		offers(this.first);
+		Acquired held = acquire(this.first, attempt("a"));
+		assertThat(await(this.second.store.revoke(KEY, held.token()))).isTrue();
+		restart(all());
+		run(1_000);
+		assertThat(holders()).isEmpty();
+	}
+
+	@Test
+	void tokensRiseOnAMasterWhoseClockIsBehind() {
+		Acquired held = acquire(this.first, attempt("a"));
+		restart(all());
+		master().skew = -5_000_000;
+		await(this.first.store.release(KEY, "a", held.token()));
+		assertThat(acquire(this.second, attempt("b")).token()).isGreaterThan(held.lastToken());
+	}
+
+	@Test
+	void renewalDoesNotShortenALease() {
+		Acquired held = acquire(this.first, attempt("a"));
+		await(this.first.store.renew(KEY, "a", held.token(), Duration.ofSeconds(1)));
+		run(2_000);
+		assertThat(holders()).containsExactly("a");
+	}
+
+	@Test
+	void recoveryWaitsForAReclaimThatHasFailed() {
+		Acquired held = acquire(this.first, attempt("a"));
+		reject(this.first, LockScript.RECLAIM, LockStoreException.retryable("timeout"));
+		restart(all());
+		run(3_000);
+		assertThat(isRecovering()).isTrue();
+		this.first.interceptor = (call) -> call;
+		assertThat(renew(this.first, "a", held)).isTrue();
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 2, Integer.MAX_VALUE })
+	void sharedHolderKeepsItsGrantIfTheReplicaStillHasItInTheQueue(int maxHolders) {
+		offers(this.second);
+		Acquired written = acquire(this.first, attempt("writer"));
+		AcquireCommand read = waiting("reader", maxHolders);
+		await(this.second.store.acquire(read));
+		RedisModel replica = master().successor(Origin.REPLICA);
+		await(this.first.store.release(KEY, "writer", written.token()));
+		Acquired held = acquire(this.second, read);
+		failOver(replica, all());
+		for (int i = 0; i < 5; i++) {
+			assertThat(await(this.third.store.acquire(attempt("next")))).isInstanceOf(AcquireResult.Denied.class);
+			run(1_000);
+		}
+		assertThat(renew(this.second, "reader", held)).isTrue();
+	}
+
+	@Test
+	void waitForARecoveryDoesNotShortenAFixedLease() {
+		restart(this.first, this.second);
+		CompletionStage<LockLease> call = this.first.node
+			.acquire(LockRequest.of("order", 1).leaseTime(Duration.ofSeconds(2)).renew(false));
+		run(1_000);
+		follow(this.third);
+		LockLease lease = await(call);
+		run(1_800);
+		assertThat(lease.isValid()).isTrue();
+	}
+
+}
