@@ -55,9 +55,6 @@ final class Membership {
 	/** No gate admits this argument. */
 	private static final String NO_EPOCH = "\u00010";
 
-	/** The position of the first member in the reply to a heartbeat. */
-	private static final int MEMBERS = 4;
-
 	// This and the following fields are guarded by 'this'.
 	private final Claims claims = new Claims();
 
@@ -69,7 +66,7 @@ final class Membership {
 
 	private final String gate;
 
-	private Heartbeat last = Heartbeat.NONE;
+	private HeartbeatReply last = HeartbeatReply.NONE;
 
 	/** When the heartbeat with that reply was sent. */
 	private Pulse answered = new Pulse(0, 0);
@@ -79,7 +76,7 @@ final class Membership {
 
 	private long changedAt;
 
-	private Reclaim reclaim = new Reclaim(this.claims, Heartbeat.NONE);
+	private Reclaim reclaim = new Reclaim(this.claims, HeartbeatReply.NONE);
 
 	private boolean reclaimed;
 
@@ -111,7 +108,7 @@ final class Membership {
 	}
 
 	synchronized boolean isRecovering() {
-		return this.last.recovering;
+		return this.last.recovering();
 	}
 
 	synchronized boolean isBusy() {
@@ -130,7 +127,7 @@ final class Membership {
 
 	/** Returns the generation in which a call may be sent now, or {@link #NOT_READY}. */
 	synchronized int admit(boolean grants, @Nullable String renewedOwner) {
-		boolean ready = this.reclaimed ? !(grants && this.last.recovering)
+		boolean ready = this.reclaimed ? !(grants && this.last.recovering())
 				: renewedOwner != null && this.reclaim.isCompleteFor(renewedOwner);
 		return (ready || !isGated()) ? this.generation : NOT_READY;
 	}
@@ -179,7 +176,7 @@ final class Membership {
 		boolean planned;
 		synchronized (this) {
 			this.waiting.add(call);
-			planned = grants && this.last.recovering;
+			planned = grants && this.last.recovering();
 		}
 		this.recovery.start();
 		if (this.recovery.isClosed()) {
@@ -218,7 +215,7 @@ final class Membership {
 			arguments.addAll(withMembers ? this.last.members() : List.of());
 		}
 		return this.recovery.sendHeartbeat(this.keys, arguments, new CompletableFuture<>()).thenCompose((reply) -> {
-			if (reply.size() >= MEMBERS) {
+			if (reply.size() >= HeartbeatReply.MEMBERS) {
 				return onHeartbeat(reply, sent);
 			}
 			if ((Long) reply.get(0) == 1) {
@@ -231,8 +228,8 @@ final class Membership {
 
 	private CompletionStage<Boolean> onHeartbeat(List<Object> reply, Pulse sent) {
 		long now = now();
-		Heartbeat before;
-		Heartbeat next;
+		HeartbeatReply before;
+		HeartbeatReply next;
 		boolean flaps = false;
 		boolean reclaims;
 		synchronized (this) {
@@ -267,7 +264,7 @@ final class Membership {
 
 	private CompletionStage<Boolean> reclaimBatch(boolean rejoins) {
 		List<Held> batch;
-		Heartbeat origin;
+		HeartbeatReply origin;
 		synchronized (this) {
 			batch = this.reclaim.selectBatch(now());
 			origin = this.reclaim.origin();
@@ -354,7 +351,7 @@ final class Membership {
 				if (!this.last.isKnown()) {
 					return CompletableFuture.completedStage(List.of());
 				}
-				this.last = Heartbeat.NONE;
+				this.last = HeartbeatReply.NONE;
 				adopt(NO_EPOCH, /* leavesMaster= */ true);
 			}
 			return this.recovery.send(LockScript.HEARTBEAT, this.keys, List.of(this.recovery.member()));
@@ -362,86 +359,6 @@ final class Membership {
 			leaving.complete(true);
 			resumeWaiting(null);
 		});
-	}
-
-	/**
-	 * The reply to a heartbeat.
-	 *
-	 * @param gate the epoch, followed by details during a recovery
-	 * @param recovering whether a recovery is in progress
-	 * @param server the replication id of the server, {@code -} if it does not tell
-	 * @param version changes with the members
-	 * @param micros the time of the server
-	 * @param receivedAt the clock reading of this instance at about that time
-	 * @param divergedAt the server's time from which it may have granted locks beside
-	 * another master; {@link #NEVER} if it has not been granting
-	 * @param members the instances in the roster
-	 */
-	record Heartbeat(String gate, boolean recovering, String server, String version, long micros, long receivedAt,
-			long divergedAt, List<String> members) {
-
-		private static final long NEVER = Long.MAX_VALUE;
-
-		static final Heartbeat NONE = new Heartbeat("", false, "", "", 0, 0, NEVER, List.of());
-
-		Heartbeat followedBy(List<Object> reply, long now) {
-			String state = (String) reply.get(0);
-			String id = (String) reply.get(1);
-			String time = (String) reply.get(3);
-			return new Heartbeat(state, state.contains(" "), id, (String) reply.get(2), Long.parseLong(time), now,
-					divergence(state, id, time), (reply.size() == MEMBERS) ? this.members
-							: reply.stream().skip(MEMBERS).map(String.class::cast).toList());
-		}
-
-		private long divergence(String state, String id, String time) {
-			String[] parts = state.split(" ", -1);
-			if (parts.length > 1) {
-				return (parts.length > 2) ? Long.parseLong(parts[2]) : NEVER;
-			}
-			if (state.equals(this.gate)) {
-				return id.equals(this.server) ? this.divergedAt : Long.parseLong(time);
-			}
-			// An epoch is its start time, without the last digit if it had no recovery.
-			return Long.parseLong((state.length() < time.length()) ? state + '0' : state);
-		}
-
-		/**
-		 * Returns whether grants have to be reclaimed. A server with the same epoch and a
-		 * new id may have crashed between a snapshot and the next heartbeat.
-		 */
-		boolean replaces(Heartbeat before) {
-			return !epoch().equals(before.epoch()) || !this.server.equals(before.server);
-		}
-
-		boolean isKnown() {
-			return !this.gate.isEmpty();
-		}
-
-		boolean identifiesServer() {
-			return !this.server.equals("-");
-		}
-
-		String epoch() {
-			return this.recovering ? this.gate.substring(0, this.gate.indexOf(' ')) : this.gate;
-		}
-
-		/** Returns the server's time at which the current recovery began. */
-		long sinceMicros() {
-			return Long.parseLong(this.gate.split(" ", -1)[1]);
-		}
-
-		/**
-		 * Returns the server's time after which a grant of this server casts doubt on a
-		 * claim that it lacks. A renewed lock may simply have expired in an old copy. But
-		 * a renewal proves nothing if this server may have been granting at the same
-		 * time.
-		 */
-		long heldAtMicros(Held held) {
-			long granted = held.tokens().lastToken();
-			return (this.divergedAt != NEVER || held.renewedAt() == 0) ? Math.min(granted, this.divergedAt) : Math
-				.max(granted, this.micros - TimeUnit.NANOSECONDS.toMicros(this.receivedAt - held.renewedAt()));
-		}
-
 	}
 
 }

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Set;
 
 import dev.distributedlock.store.redis.Claims.Held;
-import dev.distributedlock.store.redis.Membership.Heartbeat;
 
 /**
  * The progress of reclaiming this instance's grants. It outlasts failed commands and an
@@ -38,11 +37,11 @@ final class Reclaim {
 
 	private final Claims claims;
 
-	private final Heartbeat origin;
+	private final HeartbeatReply origin;
 
 	private int batchSize = Renewals.LARGEST;
 
-	Reclaim(Claims claims, Heartbeat origin) {
+	Reclaim(Claims claims, HeartbeatReply origin) {
 		this.claims = claims;
 		this.origin = origin;
 		this.pending.addAll(claims.holders());
@@ -52,7 +51,7 @@ final class Reclaim {
 	 * Returns the heartbeat that began this reclaim. One from after the recovery no
 	 * longer shows since when the server may have granted locks beside another master.
 	 */
-	Heartbeat origin() {
+	HeartbeatReply origin() {
 		return this.origin;
 	}
 

@@ -39,7 +39,6 @@ import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreListeners;
 import dev.distributedlock.store.redis.Claims.Held;
 import dev.distributedlock.store.redis.Colocation.Scope;
-import dev.distributedlock.store.redis.Membership.Heartbeat;
 import dev.distributedlock.store.redis.ScriptCall.Response;
 import org.jspecify.annotations.Nullable;
 
@@ -270,7 +269,7 @@ final class Recovery {
 	}
 
 	/** Returns the arguments of a heartbeat. */
-	List<String> heartbeat(Heartbeat last, boolean reclaimed, boolean paused) {
+	List<String> heartbeat(HeartbeatReply last, boolean reclaimed, boolean paused) {
 		return new ArrayList<>(List.of(this.member, last.gate(), this.facts.wanted() ? last.server() : "-",
 				last.version(), Long.toString(last.micros()), reclaimed ? "1" : "0", paused ? "1" : "0",
 				Long.toString(TimeUnit.NANOSECONDS.toMillis(periodNanos())),
@@ -308,7 +307,7 @@ final class Recovery {
 	}
 
 	/** Records the reply to a heartbeat. */
-	void observed(Heartbeat before, Heartbeat next) {
+	void observed(HeartbeatReply before, HeartbeatReply next) {
 		this.proved = true;
 		if (!this.closed) {
 			this.off = null;
@@ -378,7 +377,7 @@ final class Recovery {
 	 * Reclaims grants of one bucket or server.
 	 * @param lose records a grant as lost, and returns whether it was still held
 	 */
-	CompletionStage<?> reclaim(List<Held> grants, Heartbeat from, Predicate<Held> lose) {
+	CompletionStage<?> reclaim(List<Held> grants, HeartbeatReply from, Predicate<Held> lose) {
 		List<String> names = new ArrayList<>();
 		List<String> arguments = new ArrayList<>();
 		long now = now();

@@ -24,7 +24,6 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.internal.concurrent.Timeline;
-import dev.distributedlock.store.redis.Membership.Heartbeat;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,7 +58,7 @@ final class RecoveryReport {
 	}
 
 	/** Records the reply to a heartbeat. */
-	synchronized void observed(Heartbeat before, Heartbeat next) {
+	synchronized void observed(HeartbeatReply before, HeartbeatReply next) {
 		if (!this.begun && next.recovering()) {
 			this.begun = true;
 			this.begunAt = this.time.nanos();
