@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.store.redis;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -98,7 +99,8 @@ final class SimulatedClient implements RedisTransport {
 		}
 		if (call.script() == LockScript.HEARTBEAT) {
 			// Replaces the random part of the member's name.
-			call.arguments()[0] = "0 " + this.name;
+			Arrays.setAll(call.arguments(),
+					(i) -> call.arguments()[i].replace(this.store.recovery().member(), "0 " + this.name));
 		}
 		RedisModel master = this.masters[SimulatedRedis.bucket(call) % this.masters.length];
 		long timeout = this.redis.time.now() + SimulatedNetwork.TIMEOUT;

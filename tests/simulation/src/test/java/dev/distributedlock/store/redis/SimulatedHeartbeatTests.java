@@ -62,6 +62,10 @@ class SimulatedHeartbeatTests extends RecoveryScenario {
 		run(1_500);
 		assertThat(isRecovering()).isFalse();
 		assertThat(outcomes(this.first)).containsExactly(RecoveryOutcome.TIMEOUT);
+		restart(all());
+		run(1_500);
+		assertThat(outcomes(this.first)).as("only once")
+			.containsOnlyOnce(RecoveryOutcome.TIMEOUT, RecoveryOutcome.COMPLETE);
 	}
 
 	@ParameterizedTest
@@ -145,6 +149,68 @@ class SimulatedHeartbeatTests extends RecoveryScenario {
 		run(2_000);
 		restart(all());
 		assertThat(renew(this.first, "a", held)).isTrue();
+	}
+
+	@Test
+	void secondFailoverStillWaitsForAnInstanceThatHasMissedTheFirst() {
+		for (int i = 0; i < 2; i++) {
+			failOver(master().successor(Origin.REPLICA), this.first, this.second);
+			run(1_500);
+			assertThat(isRecovering()).isTrue();
+		}
+	}
+
+	@Test
+	void instanceThatIsPausedForLessThanTheGracePeriodStaysInAllRostersOfACluster() {
+		deploy(Topology.CLUSTER);
+		this.first.node.pause(4_000 * VirtualTime.MS);
+		run(8_000);
+		this.third.node.pause(9_000 * VirtualTime.MS);
+		run(8_900);
+		for (int bucket = 0; bucket < RedisKeys.BUCKETS; bucket++) {
+			Object roster = this.fleet.redis.master(bucket).data.value(SimulatedRedis.KEYS.roster(bucket).get(1));
+			assertThat(roster).isInstanceOfSatisfying(ScoredSet.class,
+					(members) -> assertThat(members.score("0 " + this.third.name)).isNotNull());
+		}
+	}
+
+	@Test
+	void evictedGateIsRestoredWithARecoveryThatTheCallerHasNotSeen() {
+		String name = SimulatedRedis.KEYS.roster(0).get(0);
+		this.first.node.pause(1_500 * VirtualTime.MS);
+		this.third.node.pause(5_000 * VirtualTime.MS);
+		master().data.execute(List.of("SET", name, "copy"));
+		run(1_000);
+		this.second.node.pause(5_000 * VirtualTime.MS);
+		run(10);
+		master().data.execute(List.of("DEL", name));
+		run(1_000);
+		assertThat(isRecovering()).isTrue();
+	}
+
+	@Test
+	void instanceThatHasJoinedASnapshotIsNotMistakenForOneThatHasLeft() {
+		RedisModel snapshot = master().successor(Origin.SNAPSHOT);
+		run(1_000);
+		failOver(snapshot);
+		SimulatedClient newcomer = this.fleet.start();
+		run(100);
+		newcomer.node.pause(3_000 * VirtualTime.MS);
+		follow(all());
+		run(2_000);
+		assertThat(isRecovering()).isTrue();
+	}
+
+	@Test
+	void shortPausesDuringALongOutageDoNotMakeAnInstanceSkipTheRecovery() {
+		restart();
+		for (int i = 0; i < 3; i++) {
+			this.first.node.pause(2_000 * VirtualTime.MS);
+			run(10_000);
+		}
+		follow(this.first);
+		run(1_000);
+		assertThat(isRecovering()).isTrue();
 	}
 
 }

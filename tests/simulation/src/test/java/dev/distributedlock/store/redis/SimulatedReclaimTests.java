@@ -139,6 +139,9 @@ class SimulatedReclaimTests extends RecoveryScenario {
 		await(this.first.store.renew(KEY, "a", held.token(), Duration.ofSeconds(1)));
 		run(2_000);
 		assertThat(holders()).containsExactly("a");
+		restart(all());
+		run(1_000);
+		assertThat(holders()).as("nor its claim").containsExactly("a");
 	}
 
 	@Test
@@ -180,6 +183,47 @@ class SimulatedReclaimTests extends RecoveryScenario {
 		LockLease lease = await(call);
 		run(1_800);
 		assertThat(lease.isValid()).isTrue();
+	}
+
+	@Test
+	void claimReplacesALaterTokenThatNobodyHasReclaimed() {
+		master().skew = 3_000_000;
+		Acquired stale = acquire(this.second, attempt("b"));
+		RedisModel replica = master().successor(Origin.REPLICA);
+		await(this.second.store.release(KEY, "b", stale.token()));
+		restart(all());
+		Acquired held = acquire(this.first, attempt("a"));
+		assertThat(held.token()).isLessThan(stale.token());
+		run(4_000);
+		renew(this.first, "a", held);
+		failOver(replica, this.first);
+		assertThat(renew(this.first, "a", held)).isTrue();
+	}
+
+	@Test
+	void sharedGrantsKeepTheirLeasesWhenTheyArriveLateOnAMasterWhoseClockIsBehind() {
+		acquire(this.first, waiting("a", 2));
+		acquire(this.second, waiting("b", 2));
+		restart(this.second, this.third);
+		master().skew = -3_000_000;
+		run(5_000);
+		follow(this.first);
+		run(24_000);
+		assertThat(holders()).containsOnly("a", "b");
+		assertThat(outcomes(this.first)).containsExactly(RecoveryOutcome.COMPLETE);
+	}
+
+	@Test
+	void releaseThatHasSucceededOnTheOldMasterIsNoLoss() {
+		Acquired held = acquire(this.first, attempt("a"));
+		Runnable response = delayResponse(this.first, LockScript.RELEASE);
+		CompletionStage<Boolean> released = this.first.store.release(KEY, "a", held.token());
+		run(10);
+		acquire(this.second, attempt("b"));
+		restart(all());
+		run(1_500);
+		response.run();
+		assertThat(await(released)).isTrue();
 	}
 
 }

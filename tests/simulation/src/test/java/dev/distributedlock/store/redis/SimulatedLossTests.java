@@ -1,0 +1,130 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.store.redis;
+
+import java.util.concurrent.CompletionStage;
+
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.engine.VirtualTime;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.redis.RedisModel.Origin;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * What a holder finds out if a server has granted its lock again, in the window before a
+ * recovery.
+ */
+class SimulatedLossTests extends RecoveryScenario {
+
+	@Test
+	void lostGrantIsRestoredToKeepOthersOut() {
+		Acquired held = acquire(this.first, attempt("a"));
+		restart();
+		useOnANewInstance();
+		follow(all());
+		run(1_500);
+		assertThat(holders()).containsExactly("a");
+		assertThat(outcomes(this.first)).containsExactly(RecoveryOutcome.MISSED);
+		assertThat(renew(this.first, "a", held)).isFalse();
+	}
+
+	@Test
+	void lostGrantDoesNotReplaceTheSecondHolder() {
+		acquire(this.first, attempt("a"));
+		restart();
+		SimulatedClient newcomer = this.fleet.start();
+		acquire(newcomer, attempt("n"));
+		newcomer.node.pause(3_000 * VirtualTime.MS);
+		follow(all());
+		run(1_500);
+		assertThat(holders()).containsExactly("n");
+	}
+
+	@Test
+	void lateResponseToARenewalDoesNotHideASecondHolder() {
+		Acquired held = acquire(this.first, attempt("a"));
+		Runnable response = delayResponse(this.first, LockScript.RENEW);
+		CompletionStage<?> ignored = this.first.store.renew(KEY, "a", held.token(), LEASE);
+		run(10);
+		restart();
+		useOnANewInstance();
+		run(100);
+		response.run();
+		failOver(master().successor(Origin.REPLICA), all());
+		assertThat(renew(this.first, "a", held)).isFalse();
+	}
+
+	@Test
+	void secondRecoveryDoesNotHideAnEarlierHolder() {
+		Acquired held = acquireOnBothMasters();
+		RedisModel snapshot = master().successor(Origin.SNAPSHOT);
+		run(500);
+		failOver(snapshot, this.second);
+		run(500);
+		follow(all());
+		assertThat(renew(this.first, "a", held)).isFalse();
+	}
+
+	@Test
+	void reclaimThatOutlastsTheRecoveryDoesNotHideAnEarlierHolder() {
+		Acquired held = acquireOnBothMasters();
+		reject(this.first, LockScript.RECLAIM, LockStoreException.retryable("timeout"));
+		follow(all());
+		run(11_000);
+		this.first.interceptor = (call) -> call;
+		assertThat(renew(this.first, "a", held)).isFalse();
+	}
+
+	@Test
+	void offerFromTheQueueOfASnapshotDoesNotHideALoss() {
+		offers(this.first);
+		Acquired earlier = acquire(this.second, attempt("b"));
+		await(this.first.store.acquire(waiting("a", 1)));
+		RedisModel snapshot = master().successor(Origin.RESYNCHRONIZED_REPLICA);
+		await(this.second.store.release(KEY, "b", earlier.token()));
+		Acquired held = acquire(this.first, waiting("a", 1));
+		failOver(snapshot, all());
+		await(this.second.store.release(KEY, "b", earlier.token()));
+		run(1_500);
+		await(this.first.store.release(KEY, "a", held.token()));
+		run(3_000);
+		assertThat(holders()).isEmpty();
+	}
+
+	private void useOnANewInstance() {
+		SimulatedClient newcomer = this.fleet.start();
+		await(newcomer.store.release(KEY, "n", acquire(newcomer, attempt("n")).token()));
+	}
+
+	/**
+	 * The first instance gets the later token, and is still with the old master when a
+	 * recovery begins.
+	 */
+	private Acquired acquireOnBothMasters() {
+		this.fleet.redis.promote(0, master().successor(Origin.EMPTY));
+		SimulatedClient newcomer = this.fleet.start();
+		Acquired other = acquire(newcomer, attempt("n"));
+		Acquired held = acquire(this.first, attempt("a"));
+		await(newcomer.store.release(KEY, "n", other.token()));
+		follow(this.second);
+		run(1_000);
+		assertThat(isRecovering()).isTrue();
+		return held;
+	}
+
+}
