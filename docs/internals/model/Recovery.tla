@@ -26,7 +26,7 @@
 (*       renewed elsewhere expires there.                                  *)
 (*                                                                         *)
 (* The code is in heartbeat.lua, gate.lua and reclaim.lua, and in the      *)
-(* classes Recovery, Membership and Reclaim.  README.md next to this file  *)
+(* classes MembershipState and Reclaim.  README.md next to this file       *)
 (* explains how to run the model and what it leaves out.                   *)
 (***************************************************************************)
 EXTENDS Integers, FiniteSets, TLC
@@ -60,7 +60,11 @@ vars == <<srv, inst, copy, live, tokens, epochs, dead, expiries>>
 Bug(name) == name \in Bugs
 
 Alive == Instances \ dead
-Joined == {i \in Alive : inst[i].epoch # 0}
+(* The phases of MembershipState.  There, an instance sees the state of the gate one heartbeat later. *)
+Phase(i) == IF inst[i].epoch = 0 THEN "STARTING"
+            ELSE IF inst[i].todo # {} \/ inst[i].more THEN "RECLAIMING"
+            ELSE IF srv[inst[i].server].gate.open THEN "OPEN" ELSE "WAITING"
+Joined == {i \in Alive : Phase(i) # "STARTING"}
 Conflict(g, h) == g # h /\ ~(g.owner \in Readers /\ h.owner \in Readers)
 
 (* What matters only for some events is not recorded otherwise, which saves states. *)
@@ -242,7 +246,7 @@ EndRecovery(old) ==
     [old EXCEPT !.gate.open = TRUE, !.backup.open = TRUE, !.roster = @ \ old.pending, !.pending = {}, !.reclaimed = {}]
 
 (* Whether a heartbeat reports that the instance has reclaimed all grants.  A late one may not. *)
-Reports(i) == {(inst[i].todo = {} /\ ~inst[i].more) \/ Bug("done-before-reclaim")} \cup IF Late THEN {FALSE} ELSE {}
+Reports(i) == {Phase(i) # "RECLAIMING" \/ Bug("done-before-reclaim")} \cup IF Late THEN {FALSE} ELSE {}
 
 (* Whether an instance has evidence that a server may lack data, which ends the window. *)
 CanTell(i, s) ==

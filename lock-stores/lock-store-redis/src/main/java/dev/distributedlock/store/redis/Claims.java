@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The grants that this instance would reclaim from a new master, and the owners that may
  * receive one. The end of a lease is never underestimated. Guarded by the monitor of its
- * {@link Membership}.
+ * {@link MembershipState}.
  */
 final class Claims {
 

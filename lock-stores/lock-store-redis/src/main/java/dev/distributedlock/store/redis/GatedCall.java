@@ -24,7 +24,6 @@ import java.util.function.Function;
 
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.internal.StoreRecoveringException;
-import dev.distributedlock.internal.call.CommandGroup;
 import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.redis.Claims.Recorder;
 import dev.distributedlock.store.redis.ScriptCall.Response;
@@ -37,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the type of its result
  */
-final class GatedCall<T> implements Response {
+final class GatedCall<T> implements Response, PostponedCalls.Call {
 
 	/** Long enough for an idle instance to notice the recovery and to reclaim. */
 	private static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(1_800);
@@ -95,7 +94,7 @@ final class GatedCall<T> implements Response {
 
 	CompletionStage<T> send() {
 		this.sentIn = this.membership.admit(this.grants, this.renewedOwner);
-		if (this.sentIn != Membership.NOT_READY) {
+		if (this.sentIn != MembershipState.NOT_READY) {
 			this.sender.accept(this);
 		}
 		else {
@@ -138,7 +137,7 @@ final class GatedCall<T> implements Response {
 		}
 		this.sentWithoutGate = !this.membership.isGated();
 		if (++this.rejections % SUSPICIOUS_REJECTIONS == 0) {
-			this.membership.investigate();
+			this.membership.rounds.investigate();
 		}
 		postpone();
 	}
@@ -147,19 +146,16 @@ final class GatedCall<T> implements Response {
 		if (this.waitingSince == 0) {
 			this.waitingSince = this.membership.now() | 1;
 		}
-		if (this.membership.hasJoined()) {
+		if (this.membership.state.hasJoined()) {
 			this.deadline.postponed(RedisErrors.recovering());
 		}
 		this.membership.await(this, this.grants);
 	}
 
-	/**
-	 * Continues after a heartbeat, within a {@link CommandGroup}.
-	 * @param failure why the heartbeat has failed, {@code null} if it has not
-	 */
-	void resume(@Nullable Throwable failure, long now) {
+	@Override
+	public void resume(@Nullable Throwable failure, long now) {
 		try {
-			boolean admitted = this.membership.admit(this.grants, this.renewedOwner) != Membership.NOT_READY;
+			boolean admitted = this.membership.admit(this.grants, this.renewedOwner) != MembershipState.NOT_READY;
 			boolean overdue = now - this.waitingSince > MAX_WAIT_NANOS;
 			if (failure != null) {
 				this.result.completeExceptionally(failure);

@@ -26,6 +26,8 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Set;
 
+import dev.distributedlock.store.AcquireCommand;
+
 /**
  * The Redis operations: one atomic script for each SPI command. The scripts are resources
  * next to this class; each begins with its keys, its arguments and its result. Shared
@@ -115,6 +117,11 @@ enum LockScript {
 	 */
 	String action() {
 		return this.action;
+	}
+
+	/** Returns the instance of a command as one line of a record. */
+	static String instance(AcquireCommand command) {
+		return command.instance().replace('\n', ' ');
 	}
 
 	/**

@@ -26,7 +26,7 @@ import dev.distributedlock.store.redis.Claims.Held;
 /**
  * The progress of reclaiming this instance's grants. It outlasts failed commands and an
  * expired gate, but is valid only for one epoch on one server. Guarded by the monitor of
- * its {@link Membership}.
+ * its {@link MembershipState}.
  */
 final class Reclaim {
 
@@ -55,12 +55,16 @@ final class Reclaim {
 		return this.origin;
 	}
 
+	int remaining() {
+		return this.pending.size();
+	}
+
 	boolean isComplete() {
 		return this.pending.isEmpty();
 	}
 
 	boolean isCompleteFor(String owner) {
-		return this.origin.isKnown() && !this.pending.contains(owner);
+		return !this.pending.contains(owner);
 	}
 
 	/** Selects the grants to send next, and drops those that have ended meanwhile. */

@@ -16,6 +16,7 @@
 package dev.distributedlock.store.redis;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.internal.concurrent.Timeline;
+import dev.distributedlock.store.redis.MembershipState.Transition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RecoveryReport {
 
-	private static final Logger logger = LoggerFactory.getLogger(Recovery.class);
+	private static final Logger logger = LoggerFactory.getLogger(RecoveryReport.class.getPackageName() + ".Recovery");
 
 	private final Timeline time;
 
@@ -58,7 +60,9 @@ final class RecoveryReport {
 	}
 
 	/** Records the reply to a heartbeat. */
-	synchronized void observed(HeartbeatReply before, HeartbeatReply next) {
+	synchronized void heartbeat(String gate, Transition transition) {
+		HeartbeatReply before = transition.previous();
+		HeartbeatReply next = transition.last();
 		if (!this.begun && next.recovering()) {
 			this.begun = true;
 			this.begunAt = this.time.nanos();
@@ -73,10 +77,49 @@ final class RecoveryReport {
 			Set<String> returned = Set.copyOf(next.members());
 			before.members().stream().filter((member) -> !returned.contains(member)).forEach(this.missing::add);
 		}
+		if (transition.from() != transition.to() || next.replaces(before)) {
+			transition(gate, transition);
+		}
 	}
 
-	synchronized void reclaimed() {
-		this.reclaimed++;
+	/** Logs a new phase, a new epoch, or the progress of a reclaim. */
+	void transition(String gate, Transition transition) {
+		if (logger.isDebugEnabled()) {
+			HeartbeatReply last = transition.last();
+			log(() -> logger.debug("{}: {} -> {} in epoch {}, waiting for {}", gate, transition.from(), transition.to(),
+					last.isKnown() ? last.epoch() : "none", awaited(transition)));
+		}
+	}
+
+	private String awaited(Transition transition) {
+		HeartbeatReply last = transition.last();
+		return switch (transition.to()) {
+			case STARTING -> "the next use of the store";
+			case RECLAIMING -> "server " + last.server() + " to restore " + transition.unreclaimed() + " locks";
+			case WAITING -> "all of " + instances(last.members()) + " to reclaim, for at most "
+					+ Math.max(0, this.gracePeriod.toMillis() - (last.micros() - last.sinceMicros()) / 1_000) + " ms";
+			case OPEN -> "nothing";
+		};
+	}
+
+	private static List<String> instances(Collection<String> members) {
+		return members.stream().map((member) -> member.substring(member.indexOf(' ') + 1)).toList();
+	}
+
+	void roundFailed(String gate, Throwable failure) {
+		if (logger.isDebugEnabled()) {
+			log(() -> logger.debug("{}: a heartbeat or a reclaim has failed: {}", gate, failure.getMessage()));
+		}
+	}
+
+	void modeChanged(String mode) {
+		if (logger.isDebugEnabled()) {
+			log(() -> logger.debug("Recovery is {}", mode));
+		}
+	}
+
+	synchronized void reclaimed(int locks) {
+		this.reclaimed += locks;
 	}
 
 	/** Records a lock that someone else may have had, also outside a recovery. */
@@ -97,7 +140,7 @@ final class RecoveryReport {
 		long millis = TimeUnit.NANOSECONDS.toMillis(this.time.nanos() - this.begunAt);
 		long locks = this.reclaimed;
 		long lost = this.missed;
-		List<String> names = this.missing.stream().map(Recovery::instanceOf).toList();
+		List<String> names = instances(this.missing);
 		RecoveryOutcome outcome = (lost > 0) ? RecoveryOutcome.MISSED
 				: names.isEmpty() ? RecoveryOutcome.COMPLETE : RecoveryOutcome.TIMEOUT;
 		log(switch (outcome) {

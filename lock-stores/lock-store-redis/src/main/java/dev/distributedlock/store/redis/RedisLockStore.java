@@ -236,8 +236,8 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 				"0", Integer.toString(command.maxHolders()), instance(command));
 	}
 
-	static String instance(AcquireCommand command) {
-		return command.instance().replace('\n', ' ');
+	private static String instance(AcquireCommand command) {
+		return LockScript.instance(command);
 	}
 
 	private String channel(AcquireCommand command) {
