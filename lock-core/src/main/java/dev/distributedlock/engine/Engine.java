@@ -109,6 +109,7 @@ final class Engine implements LockFactory {
 		this.sender = new CommandSender(gateway, this.admission, messages);
 		this.maintenance = new LockMaintenance(this.locks, this.pendingReleases, this.admission, this.sender, gateway,
 				messages, this.runner, listeners, this.overdue);
+		gateway.addLossListener(messages);
 	}
 
 	// The heartbeat is created before its work, whose parts need it.

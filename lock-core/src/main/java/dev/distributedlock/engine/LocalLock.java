@@ -400,12 +400,12 @@ final class LocalLock {
 		}
 	}
 
-	/** Releases a lost grant, which an unconfirmed renewal may have extended. */
+	/**
+	 * Releases a lost grant. An unconfirmed renewal may have extended it, or the store
+	 * may keep it while its holder is running.
+	 */
 	void releaseLost(CriticalSection closed, long now, Queue<Runnable> effects) {
-		boolean ended = closed.loss == Reason.NOT_HELD || closed.loss == Reason.REVOKED;
-		if (!ended || closed.grant.bid.unanswered) {
-			this.pendingReleases.add(closed.grant, closed.keptUntil, now, effects);
-		}
+		this.pendingReleases.add(closed.grant, closed.keptUntil, now, effects);
 	}
 
 	private boolean mayHandOver(Grant grant, Waiter next, long now) {

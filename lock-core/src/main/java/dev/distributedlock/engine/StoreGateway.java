@@ -28,6 +28,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.OutageTracker.Command;
@@ -83,6 +84,8 @@ final class StoreGateway {
 	private final WakeUpGate gate;
 
 	private LockStore.@Nullable Subscription subscription;
+
+	private volatile LockStore.@Nullable Subscription losses;
 
 	private volatile boolean subscribed;
 
@@ -247,6 +250,10 @@ final class StoreGateway {
 				: LockStoreException.retryable("The store '" + this.name + "' failed: " + cause, cause);
 	}
 
+	void addLossListener(StoreListener listener) {
+		this.losses = this.store.addLossListener(listener);
+	}
+
 	boolean isSubscribed() {
 		return this.subscribed;
 	}
@@ -286,9 +293,7 @@ final class StoreGateway {
 			this.closed = true;
 			open = this.subscription;
 		}
-		if (open != null) {
-			open.close();
-		}
+		Stream.of(this.losses, open).filter(Objects::nonNull).forEach(LockStore.Subscription::close);
 	}
 
 	/** A caller or a grant for which a command is sent. */

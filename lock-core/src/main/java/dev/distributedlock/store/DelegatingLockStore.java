@@ -106,6 +106,11 @@ public class DelegatingLockStore implements LockStore {
 	}
 
 	@Override
+	public Subscription addLossListener(StoreListener listener) {
+		return this.delegate.addLossListener(listener);
+	}
+
+	@Override
 	public CompletionStage<Optional<LockHolder>> holder(LockKey key) {
 		return this.delegate.holder(key);
 	}

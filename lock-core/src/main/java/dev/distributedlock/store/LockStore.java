@@ -231,6 +231,19 @@ public interface LockStore extends AutoCloseable {
 	}
 
 	/**
+	 * Starts to report the losses that this instance detects without messages from the
+	 * server, for example when it cannot restore a grant after a failover. Called when a
+	 * registry is created, which may never {@linkplain #subscribe subscribe}. Must not
+	 * connect or block. By default nothing is reported.
+	 * @param listener receives {@link StoreListener#lost}, on any thread
+	 * @return removes the listener
+	 */
+	default Subscription addLossListener(StoreListener listener) {
+		return () -> {
+		};
+	}
+
+	/**
 	 * Looks up the holder of a lock. Only useful with {@link StoreFeature#HOLDER}.
 	 * @param key the lock
 	 * @return the holder, empty if the lock is free or if the store does not support this

@@ -110,6 +110,11 @@ public final class PrefixedLockStore extends DelegatingLockStore {
 	}
 
 	@Override
+	public Subscription addLossListener(StoreListener listener) {
+		return super.addLossListener(new Own(listener));
+	}
+
+	@Override
 	public CompletionStage<Optional<LockHolder>> holder(LockKey key) {
 		return super.holder(stored(key));
 	}

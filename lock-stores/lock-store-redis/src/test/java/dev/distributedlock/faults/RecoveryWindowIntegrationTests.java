@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
@@ -87,7 +88,9 @@ class RecoveryWindowIntegrationTests {
 			assertThat(newcomer.locks().tryAcquire(Deployment.once(key))).as(key).isEmpty();
 		}
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> renewed.extend(Duration.ofMinutes(6)));
-		released.forEach((lease) -> assertThatExceptionOfType(LockLostException.class).isThrownBy(lease::close));
+		assertThat(released).noneMatch(LockLease::isValid);
+		Stream.concat(Stream.of(renewed), released.stream())
+			.forEach((lease) -> assertThatExceptionOfType(LockLostException.class).isThrownBy(lease::close));
 		keys.forEach((key) -> newcomer.locks().acquire(Deployment.patient(key)).close());
 		kept.close();
 		taken.close();
@@ -95,7 +98,7 @@ class RecoveryWindowIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "redisson", "lettuce" })
-	void lossWithinAMinimumHoldTimeIsLoggedButNotThrown(String client, CapturedOutput output) {
+	void lossWithinAMinimumHoldTimeIsLoggedAndEndsOpenLeases(String client, CapturedOutput output) {
 		RedisServer server = this.deployment.server();
 		Application holder = this.deployment.application(server, "redis.client=" + client);
 		Application rival = this.deployment.application(server, "redis.client=" + client);
@@ -111,10 +114,10 @@ class RecoveryWindowIntegrationTests {
 
 		Deployment.await().until(() -> output.getOut().contains("could not reclaim 4 locks"));
 		assertThat(holder.recoveries(RecoveryOutcome.MISSED)).isOne();
-		assertThatNoException().isThrownBy(running::close);
+		assertThatExceptionOfType(LockLostException.class).isThrownBy(running::close);
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> extended.extend(Duration.ofSeconds(30)));
 		// This is also what the check before a commit sees.
-		assertThat(plain.isValid()).isTrue();
+		assertThat(plain.isValid()).isFalse();
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(plain::close);
 	}
 

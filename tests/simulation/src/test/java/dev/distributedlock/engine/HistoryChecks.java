@@ -217,6 +217,17 @@ public final class HistoryChecks {
 		}
 	}
 
+	/**
+	 * Called when a node has found out that someone else may have had the lock of a
+	 * grant.
+	 */
+	public void knowsOfLoss(String owner, long token) {
+		this.open.stream()
+			.filter((section) -> section.owner().equals(owner) && section.section().grant.firstToken() == token)
+			.filter(OpenSection::believes)
+			.forEach((section) -> violation("valid after a known loss: " + section));
+	}
+
 	/** Called when a caller was rejected. */
 	void refused(LockRequest request, long since) {
 		Long free = this.freeSince.get(request.key());

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import dev.distributedlock.LockKey;
 import dev.distributedlock.internal.StoreRecoveringException;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.redis.Claims.Held;
@@ -145,6 +146,7 @@ final class HeartbeatRounds {
 			this.report.reclaimed(batch.grants().size() - refused.size());
 			for (Held held : refused) {
 				if (this.state.onRefusal(held)) {
+					this.listener.onLoss(held.command().key(), held.command().owner());
 					this.report.missed();
 				}
 			}
@@ -224,6 +226,9 @@ final class HeartbeatRounds {
 	interface Listener {
 
 		void onHeartbeat(HeartbeatReply previous, HeartbeatReply last);
+
+		/** Called when the server has refused to restore a grant that is in use. */
+		void onLoss(LockKey key, String owner);
 
 		/** Called when a round has succeeded or failed. */
 		void onEnd();

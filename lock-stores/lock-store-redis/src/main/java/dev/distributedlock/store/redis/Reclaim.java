@@ -80,7 +80,7 @@ final class Reclaim {
 	/**
 	 * Records that the server has answered a batch. Grants that turned out to be lost are
 	 * sent once more, because the server often cannot tell which lock it has granted:
-	 * they keep others out until their holders are notified.
+	 * they keep others out until their holders have finished.
 	 */
 	void answered(List<Held> batch) {
 		for (Held held : batch) {

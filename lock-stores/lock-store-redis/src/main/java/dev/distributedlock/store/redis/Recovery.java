@@ -45,6 +45,8 @@ final class Recovery {
 
 	private final StoreListeners listeners = new StoreListeners();
 
+	private final StoreListeners lossListeners = new StoreListeners();
+
 	private final RedisTransport transport;
 
 	private final RedisKeys keys;
@@ -118,6 +120,10 @@ final class Recovery {
 			ends.close();
 			messages.close();
 		};
+	}
+
+	Subscription addLossListener(StoreListener listener) {
+		return this.lossListeners.add(listener);
 	}
 
 	/** Begins the heartbeats, unless they have begun. */
@@ -194,6 +200,11 @@ final class Recovery {
 		@Override
 		public void onHeartbeat(HeartbeatReply previous, HeartbeatReply last) {
 			Recovery.this.schedule.onHeartbeat(previous, last);
+		}
+
+		@Override
+		public void onLoss(LockKey key, String owner) {
+			Recovery.this.lossListeners.publish((listener) -> listener.lost(key, owner));
 		}
 
 		@Override

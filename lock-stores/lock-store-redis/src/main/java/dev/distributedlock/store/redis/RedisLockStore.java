@@ -302,6 +302,11 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 	}
 
 	@Override
+	public Subscription addLossListener(StoreListener listener) {
+		return this.recovery.addLossListener(Objects.requireNonNull(listener, "'listener' must not be null"));
+	}
+
+	@Override
 	public CompletionStage<Optional<LockHolder>> holder(LockKey key) {
 		return this.transport.list(LockScript.HOLDER, List.of(this.keys.lock(key)))
 			.thenApply((reply) -> reply.isEmpty() ? Optional.empty()
@@ -354,18 +359,9 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		long sentAt = this.recovery.now();
 		return new GatedCall<>(this.recovery.of(command.key()), /* grants= */ false,
 				(response) -> this.renewals.send(new ScriptCall(LockScript.RENEW, lock, arguments, response)),
-				(reply) -> isTrue(reply) && keepUnlessLost(command),
+				(reply) -> isTrue(reply) && !isLost(command.key(), command.owner()),
 				(claims, held, now) -> claims.renewed(command, held, sentAt, now))
 			.sendRenewal(command.owner());
-	}
-
-	/** Releases a lost grant that was restored only until its holder is notified. */
-	private boolean keepUnlessLost(RenewCommand command) {
-		boolean lost = isLost(command.key(), command.owner());
-		if (lost) {
-			CompletionStage<?> ignored = release(command.key(), command.owner(), command.token());
-		}
-		return !lost;
 	}
 
 	private boolean isLost(LockKey key, String owner) {

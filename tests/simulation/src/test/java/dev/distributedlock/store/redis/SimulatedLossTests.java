@@ -15,21 +15,67 @@
  */
 package dev.distributedlock.store.redis;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockLostException;
+import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.VirtualTime;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.redis.RedisModel.Origin;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 /**
  * What a holder finds out if a server has granted its lock again, in the window before a
  * recovery.
  */
 class SimulatedLossTests extends RecoveryScenario {
+
+	/** The instance has never waited for a lock, so it has no subscription. */
+	@ParameterizedTest
+	@EnumSource
+	void knownLossEndsTheLeaseAtOnce(Topology topology) {
+		LockRequest plain = LockRequest.of("order", 1);
+		for (LockRequest request : List.of(plain, plain.shared(), plain.permits(2), plain.renew(false),
+				plain.holdAtLeast(Duration.ofSeconds(2)))) {
+			deploy(topology);
+			LockLease lease = await(this.first.node.acquire(request));
+			restart();
+			useOnANewInstance();
+			follow(all());
+			CompletionStage<?> ignored = this.first.store.release(KEY, "other");
+			run(50);
+			assertThat(lease.isValid()).isFalse();
+			run(15_000);
+			assertThat(holders()).as("while the method is running").hasSize(1);
+			assertThatRuntimeException().isThrownBy(() -> await(lease.closeAsync()))
+				.withCauseInstanceOf(LockLostException.class);
+			run(50);
+			assertThat(holders()).isEmpty();
+		}
+	}
+
+	@Test
+	void lostLockIsNotHandedOverAndEndsWithItsLeaseIfNobodyClosesIt() {
+		LockRequest request = LockRequest.of("order", 1).waitTime(Duration.ofMinutes(1));
+		LockLease lost = await(this.first.node.acquire(request));
+		CompletableFuture<LockLease> next = this.first.node.acquire(request);
+		restart();
+		useOnANewInstance();
+		follow(all());
+		run(29_000);
+		assertThat(next).isNotDone();
+		assertThat(await(next).token()).isGreaterThan(lost.token() + 33);
+	}
 
 	@Test
 	void lostGrantIsRestoredToKeepOthersOut() {
@@ -41,6 +87,8 @@ class SimulatedLossTests extends RecoveryScenario {
 		assertThat(holders()).containsExactly("a");
 		assertThat(outcomes(this.first)).containsExactly(RecoveryOutcome.MISSED);
 		assertThat(renew(this.first, "a", held)).isFalse();
+		run(50);
+		assertThat(holders()).containsExactly("a");
 	}
 
 	@Test

@@ -178,6 +178,12 @@ final class SimulatedRedis implements StoreUnderTest {
 		if (call.script() == LockScript.HEARTBEAT && reply instanceof List<?> parts) {
 			roster(bucket(call)).delivered(client, parts.get(TIME));
 		}
+		if (call.script() == LockScript.RECLAIM && reply instanceof List<?> results) {
+			IntStream.range(0, results.size())
+				.filter((i) -> results.get(i).equals(0L))
+				.forEach((i) -> this.checks.knowsOfLoss(call.arguments()[7 * i],
+						Long.parseLong(call.arguments()[7 * i + 1])));
+		}
 	}
 
 	boolean unexpected(Throwable failure) {
