@@ -41,7 +41,7 @@ CONSTANTS
     MaxExpiries,  \* how often a gate expires on a running master at most
     Late,         \* whether heartbeats and reclaims may arrive after later commands of the same epoch
     Info,         \* whether servers tell their identity
-    Events,       \* what else happens: a subset of {"join", "leave", "freeze", "pause", "snapshot", "batches"}
+    Events,       \* what else happens: a subset of {"join", "leave", "freeze", "pause", "snapshot", "batches", "large"}
     Bugs          \* planted bugs and removed assumptions, a set of strings
 
 VARIABLES
@@ -73,6 +73,12 @@ For(events, set) == IF events \cap Events # {} THEN set ELSE {}
 (* The instances that replicas and peers know about: by A1, all of them. *)
 Known == IF Bug("no-A1") THEN Instances \ {CHOOSE i \in Instances : TRUE} ELSE Instances
 
+(* A large roster is reported as one member that never reclaims.  The limit is one below the number of *)
+(* instances, so that the fleet crosses it when an instance joins or leaves.                           *)
+Unlisted == "unlisted"
+IsLarge(roster) == "large" \in Events /\ (roster = Instances \/ Unlisted \in roster)
+ListMembers(roster) == IF IsLarge(roster) THEN {Unlisted} ELSE roster
+
 NoGate == [epoch |-> 0, open |-> FALSE]
 FirstGate == [epoch |-> 1, open |-> TRUE]
 
@@ -103,7 +109,7 @@ Starting == [epoch   |-> 0,
              todo    |-> {},     \* that grant, until it is reclaimed in this epoch
              more    |-> FALSE,  \* whether a batch with other locks has yet to be reclaimed in this epoch
              resent  |-> {},     \* that grant, while a duplicate reclaim may be in flight
-             lost    |-> {},     \* that grant, if its next renewal or release reports it as lost
+             lost    |-> {},     \* that grant, if its holder has been notified of its loss
              sentIn  |-> 0,      \* the epoch of its acquire command in flight, or 0
              reply   |-> {},     \* the grant in a response in flight
              beat    |-> {}]     \* a heartbeat response in flight that reports a new epoch
@@ -113,7 +119,7 @@ Init == \E first \in {Instances} \cup For({"join"}, {Instances \ {i} : i \in Ins
                              !.window = FALSE]>>
     /\ inst = [i \in Instances |-> IF i \notin first THEN Starting
                                    ELSE [Starting EXCEPT !.epoch = 1, !.server = 1, !.seen = Seen(TRUE),
-                                                         !.members = (Known \cap first) \cup {i}]]
+                                                         !.members = ListMembers((Known \cap first) \cup {i})]]
     /\ copy = [Empty EXCEPT !.roster = Known \cap first]
     /\ live = {} /\ tokens = 0 /\ epochs = {1} /\ dead = {} /\ expiries = 0
 
@@ -142,7 +148,7 @@ Promote ==
     /\ Count < MaxServers
     /\ \E new \in {copy, Empty} :
           /\ Bug("no-A1") \/ \A i \in Alive \cap srv[Count].roster :
-                i \in new.roster \/ \A peer \in Alive \cap srv[Count].roster : i \in inst[peer].members
+                i \in new.roster \/ \A peer \in Alive \cap srv[Count].roster : {i, Unlisted} \cap inst[peer].members # {}
           /\ srv' = [s \in 1..Count + 1 |-> IF s <= Count THEN srv[s] ELSE new]
     /\ copy' = IF Count + 1 = MaxServers THEN Empty ELSE copy
     /\ UNCHANGED <<inst, live, tokens, epochs, dead, expiries>>
@@ -176,7 +182,7 @@ Die(i) ==
 
 -----------------------------------------------------------------------------
 (* heartbeat.lua has a function for each of Leave, RestoreGate, OpenGate, BeginRecovery, ForgetLeavers, *)
-(* BringMembers, Register and EndRecovery.  All but the first are parts of one atomic Heartbeat.        *)
+(* BringMembers, Register, EndRecovery and ListMembers.  All but the first are parts of one Heartbeat.  *)
 
 (* A proper shutdown before the failover. *)
 Leave(i) ==
@@ -212,7 +218,8 @@ OpenGate(old) ==
 
 (* A copy of my epoch that lacks my last heartbeat may have members that I know to have left since. *)
 ForgetLeavers(i, old) ==
-    IF "leave" \in Events /\ old.backup.epoch = inst[i].epoch /\ i \notin old.heard
+    IF /\ "leave" \in Events /\ old.backup.epoch = inst[i].epoch /\ i \notin old.heard
+       /\ Unlisted \notin inst[i].members
     THEN old.roster \cap inst[i].members ELSE old.roster
 
 (* Clocks may differ, so a new epoch is any unused one above the caller's. *)
@@ -235,6 +242,7 @@ Decided(i, s) ==
 BringMembers(i, old) ==
     IF /\ old.gate.epoch # inst[i].epoch /\ ~old.gate.open /\ ~IsNew(i) /\ ~Bug("roster-forgotten")
        /\ i \notin old.heard \/ Bug("members-always-brought")
+       /\ ~(Unlisted \in inst[i].members /\ Bug("unlisted-not-brought"))
     THEN [old EXCEPT !.roster = @ \cup inst[i].members, !.pending = @ \cup (inst[i].members \ old.roster)]
     ELSE old
 
@@ -263,17 +271,22 @@ Heartbeat(i, s) == (i \in Joined \/ s = Count) /\ \E decided \in Decided(i, s), 
                                        ELSE [new EXCEPT !.backup = new.gate, !.replica = FALSE, !.window = @ /\ ~CanTell(i, s)]]
        /\ copy' = Outdated(copy)
        /\ IF new.gate.epoch # me.epoch
-          THEN inst' = [inst EXCEPT ![i].beat = {[gate |-> new.gate, server |-> s, members |-> new.roster]}]
+          THEN inst' = [inst EXCEPT ![i].beat = {[gate |-> new.gate, server |-> s, members |-> ListMembers(new.roster)]}]
           ELSE \E seen \in {me.seen, Seen(new.gate.open) \cup IF Late THEN me.seen ELSE {}} :
                   inst' = [inst EXCEPT ![i] = [@ EXCEPT !.beat = {}, !.seen = seen, !.paused = FALSE,
-                                                        !.members = IF Events = {} THEN @ ELSE new.roster]]
+                                                        !.members = IF Events = {} THEN @ ELSE ListMembers(new.roster)]]
        /\ epochs' = epochs \cup {new.gate.epoch}
        /\ UNCHANGED <<live, tokens, dead, expiries>>
+
+(* The instances that have yet to reclaim, including those that Unlisted stands for. *)
+Awaited(s) ==
+    IF Unlisted \notin srv[s].pending \/ Bug("unlisted-not-awaited") THEN srv[s].pending \ {Unlisted}
+    ELSE Instances \cap (srv[s].pending \cup (UNION {srv[t].roster : t \in DOMAIN srv} \ srv[s].roster))
 
 (* By A2, only dead instances miss the grace period. *)
 GraceEnds(s) ==
     /\ srv[s].gate # NoGate /\ srv[s].pending # {}
-    /\ srv[s].pending \subseteq dead \/ Bug("no-A2")
+    /\ Awaited(s) \subseteq dead \/ Bug("no-A2")
     /\ srv' = [srv EXCEPT ![s] = EndRecovery(@)]
     /\ UNCHANGED <<inst, copy, live, tokens, epochs, dead, expiries>>
 
