@@ -31,13 +31,17 @@ import dev.distributedlock.store.redis.Claims.Held;
  * @param receivedAt the clock reading of this instance at about that time
  * @param divergedAt the server's time from which it may have granted locks beside another
  * master; {@link #NEVER} if it has not been granting
- * @param members the instances in the roster
+ * @param members the instances in the roster; for a large one, {@link #UNLISTED} and a
+ * few that a recovery waits for
  */
 record HeartbeatReply(String gate, boolean recovering, String server, String version, long micros, long receivedAt,
 		long divergedAt, List<String> members) {
 
 	/** The position of the first member in the reply. */
 	static final int MEMBERS = 4;
+
+	/** Stands for the members of a large roster. */
+	static final String UNLISTED = "- unlisted";
 
 	private static final long NEVER = Long.MAX_VALUE;
 
@@ -70,6 +74,10 @@ record HeartbeatReply(String gate, boolean recovering, String server, String ver
 	 */
 	boolean replaces(HeartbeatReply before) {
 		return !epoch().equals(before.epoch()) || !this.server.equals(before.server);
+	}
+
+	boolean listsAllMembers() {
+		return !this.members.contains(UNLISTED);
 	}
 
 	boolean isKnown() {

@@ -99,7 +99,7 @@ final class HeartbeatSchedule {
 		}
 		if (last.recovering()) {
 			long share = TimeUnit.SECONDS.toNanos(last.members().size()) / POLLS_PER_SECOND;
-			planPoll(Math.min(Math.max(share, MIN_POLL_NANOS), MAX_POLL_NANOS));
+			planPoll(last.listsAllMembers() ? Math.max(share, MIN_POLL_NANOS) : MAX_POLL_NANOS);
 		}
 	}
 

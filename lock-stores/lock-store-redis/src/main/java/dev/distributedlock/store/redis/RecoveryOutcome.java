@@ -20,7 +20,11 @@ package dev.distributedlock.store.redis;
  */
 public enum RecoveryOutcome {
 
-	/** All instances have reclaimed their locks. */
+	/**
+	 * No instance is known to be missing: all have reclaimed their locks, or the server
+	 * has lost a roster of more than 64 instances, and has waited for the whole grace
+	 * period.
+	 */
 	COMPLETE,
 
 	/** The grace period has passed, and another instance has not returned. */

@@ -37,6 +37,8 @@ final class RecoveryReport {
 
 	private static final Logger logger = LoggerFactory.getLogger(RecoveryReport.class.getPackageName() + ".Recovery");
 
+	private static final long LAST_POLL_MILLIS = 1_000;
+
 	private final Timeline time;
 
 	private final Duration gracePeriod;
@@ -70,15 +72,31 @@ final class RecoveryReport {
 			log(() -> logger.info(
 					"Redis has restarted or has a new master. It grants no locks until {} instances "
 							+ "have reclaimed theirs, for at most {} ms",
-					next.members().size(), this.gracePeriod.toMillis()));
+					next.listsAllMembers() ? next.members().size() : "all", this.gracePeriod.toMillis()));
 		}
-		if (before.recovering() && !next.recovering()
-				&& next.micros() - before.sinceMicros() >= this.gracePeriod.toMillis() * 1_000) {
-			Set<String> returned = Set.copyOf(next.members());
-			before.members().stream().filter((member) -> !returned.contains(member)).forEach(this.missing::add);
+		if (before.recovering() && !next.recovering() && graceMillis(before, next) <= 0) {
+			noteMissing(before, next);
 		}
 		if (transition.from() != transition.to() || next.replaces(before)) {
 			transition(gate, transition);
+		}
+	}
+
+	/** Returns how much of a recovery's grace period was left at the time of a reply. */
+	private long graceMillis(HeartbeatReply recovering, HeartbeatReply reply) {
+		return this.gracePeriod.toMillis() - (reply.micros() - recovering.sinceMicros()) / 1_000;
+	}
+
+	/**
+	 * The end of a recovery removes the missing members from the roster. Of a large one,
+	 * only the last poll shows who is missing.
+	 */
+	private void noteMissing(HeartbeatReply before, HeartbeatReply next) {
+		if (before.listsAllMembers() ? next.listsAllMembers() : graceMillis(before, before) < LAST_POLL_MILLIS) {
+			before.members().stream().filter((member) -> !next.members().contains(member)).forEach(this.missing::add);
+		}
+		if (!before.listsAllMembers() || !next.listsAllMembers()) {
+			this.missing.add(HeartbeatReply.UNLISTED);
 		}
 	}
 
@@ -97,7 +115,7 @@ final class RecoveryReport {
 			case STARTING -> "the next use of the store";
 			case RECLAIMING -> "server " + last.server() + " to restore " + transition.unreclaimed() + " locks";
 			case WAITING -> "all of " + instances(last.members()) + " to reclaim, for at most "
-					+ Math.max(0, this.gracePeriod.toMillis() - (last.micros() - last.sinceMicros()) / 1_000) + " ms";
+					+ Math.max(0, graceMillis(last, last)) + " ms";
 			case OPEN -> "nothing";
 		};
 	}
@@ -140,17 +158,19 @@ final class RecoveryReport {
 		long millis = TimeUnit.NANOSECONDS.toMillis(this.time.nanos() - this.begunAt);
 		long locks = this.reclaimed;
 		long lost = this.missed;
+		boolean unlisted = this.missing.remove(HeartbeatReply.UNLISTED);
 		List<String> names = instances(this.missing);
 		RecoveryOutcome outcome = (lost > 0) ? RecoveryOutcome.MISSED
 				: names.isEmpty() ? RecoveryOutcome.COMPLETE : RecoveryOutcome.TIMEOUT;
 		log(switch (outcome) {
-			case COMPLETE -> () -> logger.info(
-					"Recovery ended after {} ms: this instance reclaimed {} locks, and all instances returned", millis,
-					locks);
+			case COMPLETE -> () -> logger.info("Recovery ended after {} ms: this instance reclaimed {} locks, and {}",
+					millis, locks,
+					unlisted ? "the grace period has passed, as expected when Redis loses the roster of a large fleet"
+							: "all instances returned");
 			case TIMEOUT -> () -> logger.warn(
-					"Recovery ended by timeout after {} ms: this instance reclaimed {} locks, and {} did not return. If "
+					"Recovery ended by timeout after {} ms: this instance reclaimed {} locks, and {}{} did not return. If "
 							+ "they are still running, their locks may have a second holder",
-					millis, locks, names);
+					millis, locks, unlisted ? "at least " : "", names);
 			case MISSED ->
 				() -> logger.warn("Redis granted locks before this instance arrived, which could not reclaim {} locks. "
 						+ "They may have had a second holder, and count as lost. If reaching a new master takes longer than the grace period, "

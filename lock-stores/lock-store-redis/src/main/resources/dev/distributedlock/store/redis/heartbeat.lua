@@ -11,10 +11,14 @@
 -- so long that the gate may have expired. period, grace: in ms.
 -- Further arguments: the members that it knows, on request. With its name alone, an instance leaves.
 -- Returns the gate, the server's id ('-' without INFO), the version, the time, and the members if they
--- have changed; or 1 to request the members; or 0 if this server would replicate the gate.
+-- may have changed; or 1 to request the members; or 0 if this server would replicate the gate.
 local gate, roster, version, backup = unpack(KEYS)
 local me, seen, server, known, heard, reclaimed, paused, period, grace = unpack(ARGV, 1, 9)
 local FIRST_MEMBER, LEFT = 10, '1'
+-- Sending all members to all members is quadratic. A larger roster is therefore listed as one member that
+-- never reclaims, and a server to which that member is brought waits for the whole grace period.
+local MAX_LISTED = '64'
+local UNLISTED = '- unlisted'
 
 -- Until a recovery has ended, a mark keeps other instances from bringing this member back.
 local function leave()
@@ -45,6 +49,11 @@ local function info(section)
 	return type(text) == 'string' and text or ''
 end
 
+-- Unlike ZSCORE, this needs no further permission.
+local function scoreOf(member)
+	return tonumber(redis.call('ZADD', roster, 'XX', 'INCR', '0', member))
+end
+
 local now = time()
 local state = redis.call('GET', gate)
 local epoch, since, exposed = parse(state)
@@ -53,8 +62,7 @@ local isNew = not mine or paused == '1'
 local replication = info('replication')
 local id = string.match(replication, 'master_replid:(%x+)') or '-'
 local sameServer = id ~= '-' and id == server
--- Unlike ZSCORE, this needs no further permission.
-local score = tonumber(redis.call('ZADD', roster, 'XX', 'INCR', '0', me))
+local score = scoreOf(me)
 local hasMyHeartbeat = score and math.abs(score) >= tonumber(heard)
 local current = redis.call('GET', version)
 local hasMyMembers = hasMyHeartbeat or score and current == known
@@ -114,7 +122,7 @@ local function forgetLeavers()
 end
 
 local function beginRecovery()
-	if mine and not hasMyMembers and parse(redis.call('GET', backup)) == mine then
+	if mine and not hasMyMembers and ARGV[FIRST_MEMBER] ~= UNLISTED and parse(redis.call('GET', backup)) == mine then
 		forgetLeavers()
 	end
 	exposed = since == '' and ' ' .. divergedAt() or exposed or ''
@@ -151,6 +159,21 @@ end
 local function slowest()
 	local first = redis.call('ZRANGE', roster, '0', '0', 'WITHSCORES')
 	return first[1], tonumber(first[2])
+end
+
+-- For the log, a few members of a large roster follow that have been absent since the recovery began.
+local function listMembers()
+	if not redis.call('ZRANGE', roster, MAX_LISTED, MAX_LISTED)[1] and not scoreOf(UNLISTED) then
+		return current ~= known and redis.call('ZRANGE', roster, '0', '-1') or {}
+	end
+	local members, slow = {UNLISTED}, since ~= '' and redis.call('ZRANGE', roster, '0', '4', 'WITHSCORES') or {}
+	for i = 1, #slow, 2 do
+		local lastHeard = -slow[i + 1]
+		if slow[i] ~= UNLISTED and lastHeard >= 0 and lastHeard < tonumber(since) then
+			members[#members + 1] = slow[i]
+		end
+	end
+	return members
 end
 
 local function decide()
@@ -199,7 +222,7 @@ redis.set_repl(redis.REPL_NONE)
 -- Waiting instances poll the buckets in turn, which can take longer than the period.
 redis.call('SET', gate, state, 'PX', period + 4000 + (since == '' and 0 or grace))
 local answer = {state, id, current, now}
-for i, one in ipairs(current ~= known and redis.call('ZRANGE', roster, '0', '-1') or {}) do
+for i, one in ipairs((current ~= known or state ~= seen or since ~= '') and listMembers() or {}) do
 	answer[#answer + 1] = one
 end
 return answer

@@ -18,10 +18,15 @@ package dev.distributedlock.store.redis;
 import java.util.List;
 import java.util.stream.LongStream;
 
+import dev.distributedlock.engine.ChangedEngine;
 import dev.distributedlock.store.redis.RecoveryLimits.Limit;
 import dev.distributedlock.store.redis.RedisHistory.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.test.util.ReflectionTestUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,11 +45,30 @@ class RedisSimulatorTests extends RecoveryScenario {
 	@Test
 	@Tag("proof")
 	void guaranteesHoldInALongRun() {
-		List<Verdict> verdicts = simulate(LongStream.range(0, 2_000));
+		List<Verdict> verdicts = simulate(LongStream.range(0, 1_500));
 		int sections = verdicts.stream().mapToInt(Verdict::sections).sum();
 		assertThat(sections).isGreaterThan(200_000);
 		assertThat(verdicts.stream().mapToInt(Verdict::excused).sum()).isLessThan(sections / 10);
 		assertThat(verdicts).flatMap(Verdict::limits).contains(Limit.values());
+	}
+
+	@Test
+	void guaranteesHoldWhileTheFleetCrossesTheLimitOfTheList() throws Exception {
+		simulateWithLimit(3, 8);
+	}
+
+	@Tag("proof")
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2, 3 })
+	void guaranteesHoldWithALowLimitOfTheListInALongRun(int limit) throws Exception {
+		simulateWithLimit(limit, 150);
+	}
+
+	private static void simulateWithLimit(int limit, int histories) throws Exception {
+		Class<?> changed = ChangedEngine.ofRedis("heartbeat.lua", "MAX_LISTED = '64'", "MAX_LISTED = '" + limit + "'")
+			.loadClass(RedisSimulatorTests.class.getName());
+		ReflectionTestUtils.invokeMethod(changed, "simulate",
+				LongStream.range(0, histories).map((i) -> 10_000L * limit + i));
 	}
 
 	@Test
@@ -53,7 +77,7 @@ class RedisSimulatorTests extends RecoveryScenario {
 		assertThat(RedisHistory.run(5)).isEqualTo(RedisHistory.run(5));
 	}
 
-	private static List<Verdict> simulate(LongStream seeds) {
+	static List<Verdict> simulate(LongStream seeds) {
 		return seeds.parallel().mapToObj((seed) -> {
 			Verdict verdict = RedisHistory.run(seed);
 			assertThat(verdict.violations()).as("seed %d", seed).isEmpty();

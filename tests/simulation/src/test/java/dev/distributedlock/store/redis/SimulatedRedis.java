@@ -108,6 +108,12 @@ final class SimulatedRedis implements StoreUnderTest {
 		for (int i = shard; i < this.rosters.size(); i += this.masters.length) {
 			roster(i).replaced(next);
 		}
+		// A snapshot remembers in which buckets its server had granted locks in a window.
+		for (int bucket = shard; bucket < RedisKeys.BUCKETS; bucket += this.masters.length) {
+			if (roster(bucket).exceeded() == Limit.WINDOW && this.lastFaults[bucket] >= next.copiedAt) {
+				this.exposed.add(bucket);
+			}
+		}
 	}
 
 	@Override
