@@ -62,7 +62,7 @@ final class Claims {
 				claim = new Claim(command, now);
 				this.owners.put(command.owner(), claim);
 			}
-			claim.hold(tokens, command.lease(), sentAt | 1, now);
+			claim.confirm(tokens, command.lease(), sentAt, now);
 		}
 	}
 
@@ -92,7 +92,7 @@ final class Claims {
 			ended(command.owner(), command.token());
 		}
 		else if (claim != null && claim.tokens != null) {
-			claim.hold(claim.tokens, command.lease(), sentAt | 1, now);
+			claim.confirm(claim.tokens, command.lease(), sentAt, now);
 		}
 	}
 
@@ -121,9 +121,19 @@ final class Claims {
 		}
 	}
 
-	/** Records that messages of an earlier master may still arrive. */
+	/**
+	 * Records that messages of an earlier master may still arrive, and ends its offers.
+	 * They may have expired there, and a reclaim would revive their tokens after later
+	 * ones.
+	 */
 	void masterChanged() {
-		this.owners.values().forEach((claim) -> claim.knewEarlierMaster = true);
+		for (Claim claim : this.owners.values()) {
+			claim.knewEarlierMaster = true;
+			if (claim.tokens != null && !claim.confirmed) {
+				claim.tokens = null;
+				claim.lost = true;
+			}
+		}
 	}
 
 	/**
@@ -217,6 +227,9 @@ final class Claims {
 
 		private boolean knewEarlierMaster;
 
+		/** Whether the engine may have started a section on the grant. */
+		private boolean confirmed;
+
 		private long renewedAt;
 
 		private boolean lost;
@@ -228,6 +241,12 @@ final class Claims {
 			this.until = now;
 		}
 
+		/** The engine does not use a response that has taken longer than its lease. */
+		void confirm(Acquired granted, Duration lease, long sentAt, long now) {
+			hold(granted, lease, sentAt | 1, now);
+			this.confirmed |= now - sentAt < lease.toNanos();
+		}
+
 		void hold(Acquired granted, Duration lease, long confirmedAt, long now) {
 			if (this.tokens == null || this.tokens.token() <= granted.token()) {
 				boolean renewed = this.tokens != null && this.tokens.token() == granted.token();
@@ -235,6 +254,7 @@ final class Claims {
 				this.until = (end - this.until > 0) ? end : this.until;
 				this.tokens = granted;
 				this.renewedAt = renewed ? confirmedAt : 0;
+				this.confirmed &= renewed;
 				this.lost &= renewed;
 				this.releasing &= renewed;
 			}

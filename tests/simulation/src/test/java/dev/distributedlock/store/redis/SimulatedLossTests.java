@@ -149,6 +149,7 @@ class SimulatedLossTests extends RecoveryScenario {
 		failOver(snapshot, all());
 		await(this.second.store.release(KEY, "b", earlier.token()));
 		run(1_500);
+		assertThat(outcomes(this.first)).containsExactly(RecoveryOutcome.MISSED);
 		await(this.first.store.release(KEY, "a", held.token()));
 		run(3_000);
 		assertThat(holders()).isEmpty();

@@ -25,6 +25,8 @@ import java.util.function.Consumer;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.engine.VirtualTime;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
@@ -224,6 +226,28 @@ class SimulatedReclaimTests extends RecoveryScenario {
 		run(1_500);
 		response.run();
 		assertThat(await(released)).isTrue();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void grantThatHasExpiredOnItsWayIsNotReclaimed(boolean fromQueue) {
+		LockRequest request = LockRequest.of("order", 1).leaseTime(Duration.ofSeconds(2)).waitTime(LEASE);
+		acquire(this.second, attempt("b"));
+		Runnable response = Timeline.NO_TASK;
+		if (!fromQueue) {
+			response = delayResponse(this.first, LockScript.TAKE);
+			await(this.second.store.release(KEY, "b"));
+		}
+		CompletionStage<LockLease> call = this.first.node.acquire(request);
+		run(100);
+		this.first.node.pause(3_000 * VirtualTime.MS);
+		await(this.second.store.release(KEY, "b"));
+		run(2_500);
+		Acquired later = acquire(this.third, attempt("c"));
+		await(this.third.store.release(KEY, "c"));
+		restart(all());
+		this.fleet.time.after(this.first.node, 0, response);
+		assertThat(await(call).token()).isGreaterThan(later.token());
 	}
 
 }
