@@ -62,6 +62,8 @@ final class RecoveryLimits {
 
 	private long graceEnd = Long.MAX_VALUE;
 
+	private boolean startedWithAGate;
+
 	private Window window = Window.CLOSED;
 
 	RecoveryLimits(VirtualTime time, Topology topology, String gate, RedisModel master) {
@@ -85,7 +87,8 @@ final class RecoveryLimits {
 		this.replies.clear();
 		this.master = next;
 		this.graceEnd = Long.MAX_VALUE;
-		this.window = (next.origin != Origin.REPLICA && hasGate()) ? Window.SNAPSHOT : Window.CLOSED;
+		this.startedWithAGate = next.origin != Origin.REPLICA && hasGate();
+		this.window = this.startedWithAGate ? Window.SNAPSHOT : Window.CLOSED;
 	}
 
 	/** Records a heartbeat that a server has accepted. */
@@ -140,6 +143,10 @@ final class RecoveryLimits {
 
 	boolean hasGate() {
 		return this.master.data.value(this.gate) != null;
+	}
+
+	boolean hasStartedWithAGate() {
+		return this.startedWithAGate;
 	}
 
 	boolean isAwaitingInstances() {

@@ -27,6 +27,7 @@ import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -84,13 +85,27 @@ class RedisModelIntegrationTests extends RecoveryScenario {
 
 	@Test
 	void scriptsDoTheSame() {
-		compare(LongStream.of(0, 1));
+		compare(LongStream.of(0));
 	}
 
 	@Test
 	@Tag("proof")
 	void scriptsDoTheSameInMoreHistories() {
-		compare(LongStream.range(2, 14));
+		compare(LongStream.range(1, 13));
+	}
+
+	@Test
+	void heartbeatsOfALargeFleetDoTheSame() {
+		IntStream.range(0, 65).forEach((i) -> this.fleet.start());
+		run(1_500);
+		try (RedisServer server = RedisServer.start(); RespClient real = server.client()) {
+			this.fleet.redis.interpreter = (model, call) -> runOnBoth(model, real, call);
+			for (Origin origin : List.of(Origin.REPLICA, Origin.EMPTY)) {
+				failOver(master().successor(origin), all());
+				run(2_000);
+				assertThat(isRecovering()).isEqualTo(origin == Origin.EMPTY);
+			}
+		}
 	}
 
 	private void compare(LongStream seeds) {

@@ -22,11 +22,18 @@ import java.util.stream.Stream;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.VirtualTime;
 import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.redis.RedisModel.Origin;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -211,6 +218,27 @@ class SimulatedHeartbeatTests extends RecoveryScenario {
 		follow(this.first);
 		run(1_000);
 		assertThat(isRecovering()).isTrue();
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void eachTransitionIsLoggedWithItsEpochAndWhatItWaitsFor(CapturedOutput output) {
+		LoggingSystem logging = LoggingSystem.get(LockStore.class.getClassLoader());
+		acquire(this.first, attempt("a"));
+		this.fleet.kill(this.second);
+		this.fleet.kill(this.third);
+		logging.setLogLevel(Recovery.class.getName(), LogLevel.DEBUG);
+		try {
+			restart(this.first);
+			run(15_000);
+		}
+		finally {
+			logging.setLogLevel(Recovery.class.getName(), null);
+		}
+		assertThat(output.getOut().lines().filter((line) -> line.contains("DEBUG"))).satisfiesExactly(
+				(line) -> assertThat(line).contains("OPEN -> RECLAIMING", gate(), "1 locks"),
+				(line) -> assertThat(line).contains("RECLAIMING -> WAITING", gate(), this.second.name),
+				(line) -> assertThat(line).contains("WAITING -> OPEN", gate()));
 	}
 
 }

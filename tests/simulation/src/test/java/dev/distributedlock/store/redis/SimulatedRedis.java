@@ -108,12 +108,7 @@ final class SimulatedRedis implements StoreUnderTest {
 		for (int i = shard; i < this.rosters.size(); i += this.masters.length) {
 			roster(i).replaced(next);
 		}
-		// A snapshot remembers in which buckets its server had granted locks in a window.
-		for (int bucket = shard; bucket < RedisKeys.BUCKETS; bucket += this.masters.length) {
-			if (roster(bucket).exceeded() == Limit.WINDOW && this.lastFaults[bucket] >= next.copiedAt) {
-				this.exposed.add(bucket);
-			}
-		}
+
 	}
 
 	@Override
@@ -159,6 +154,12 @@ final class SimulatedRedis implements StoreUnderTest {
 			roster.executed(client, server, call, parts.get(TIME), hadGate);
 			this.exposed.forEach((bucket) -> this.lastFaults[bucket] = this.time.now());
 			this.exposed.removeIf((bucket) -> !roster(bucket).isAwaitingInstances());
+		}
+		if (call.script() == LockScript.RECLAIM && roster.hasStartedWithAGate() && reply instanceof List<?> results) {
+			// The last grants in a snapshot cannot be told from those in its window.
+			IntStream.range(0, results.size())
+				.filter((i) -> results.get(i).equals(0L))
+				.forEach((i) -> this.exposed.add(KEYS.bucketOf(locks.get(i))));
 		}
 		if (reply instanceof ErrorReply error && !error.text().contains("RECOVERING")) {
 			unexpected(error);
