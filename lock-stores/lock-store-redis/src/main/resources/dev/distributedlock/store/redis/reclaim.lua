@@ -28,6 +28,12 @@ local function reclaim(lock, counter, owner, first, last, lease, instance, maxHo
 		end
 	end
 	if not recovering or heldAt == '' then
+		-- A snapshot may have the grant, but not its last renewal.
+		if present and single then
+			lastAtLeast(lease)
+		elseif present then
+			prolong(owner, record, now, lease)
+		end
 		if record or not admits(maxHolders) then
 			return present and 1 or 0
 		end
