@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 import dev.distributedlock.LockKey;
@@ -65,8 +66,10 @@ final class Recovery {
 
 	private final HeartbeatSchedule schedule;
 
-	// guarded by 'this'
+	// This and the following field are guarded by 'this'.
 	private CompletionStage<?> joined = CompletableFuture.completedStage(true);
+
+	private CompletableFuture<Boolean> left = CompletableFuture.completedFuture(true);
 
 	Recovery(RedisTransport transport, RedisKeys keys, Colocation colocation, RecentReleases releases, ServerInfo facts,
 			RecoveryOptions options, Timeline time) {
@@ -151,12 +154,12 @@ final class Recovery {
 	 * command joins them again.
 	 */
 	CompletableFuture<?> stop() {
-		return this.timer.stop() ? leave() : CompletableFuture.completedFuture(true);
+		return leave(this.timer::stop);
 	}
 
 	/** Stops for good. */
 	CompletionStage<?> close() {
-		return (this.timer.close() ? leave() : CompletableFuture.completedFuture(true)).thenRun(() -> {
+		return leave(this.timer::close).thenRun(() -> {
 			this.mode.close();
 			if (this.time instanceof TimerThread thread) {
 				thread.close();
@@ -164,10 +167,21 @@ final class Recovery {
 		});
 	}
 
-	private CompletableFuture<Boolean> leave() {
-		CompletableFuture<?> all = CompletableFuture
-			.allOf(this.memberships.stream().map((it) -> it.rounds.leave()).toArray(CompletableFuture<?>[]::new));
-		return this.time.completeOnTimeout(all.handle((left, failure) -> true), false, LEAVE_NANOS);
+	/**
+	 * Also waits for an earlier call, whose timeout would not fire on a closed timeline.
+	 */
+	private CompletableFuture<?> leave(BooleanSupplier stopTimer) {
+		CompletableFuture<Boolean> result = new CompletableFuture<>();
+		synchronized (this) {
+			if (!stopTimer.getAsBoolean()) {
+				return this.left;
+			}
+			this.left = this.time.completeOnTimeout(result, false, LEAVE_NANOS);
+		}
+		CompletionStage<?> ignored = CompletableFuture
+			.allOf(this.memberships.stream().map((it) -> it.rounds.leave()).toArray(CompletableFuture<?>[]::new))
+			.handle((done, failure) -> result.complete(true));
+		return result;
 	}
 
 	/** Ends the report and wakes the waiters, if the last bucket has recovered. */

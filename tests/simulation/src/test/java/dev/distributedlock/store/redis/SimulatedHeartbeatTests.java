@@ -17,6 +17,7 @@ package dev.distributedlock.store.redis;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import dev.distributedlock.LockStoreException;
@@ -239,6 +240,18 @@ class SimulatedHeartbeatTests extends RecoveryScenario {
 				(line) -> assertThat(line).contains("OPEN -> RECLAIMING", gate(), "1 locks"),
 				(line) -> assertThat(line).contains("RECLAIMING -> WAITING", gate(), this.second.name),
 				(line) -> assertThat(line).contains("WAITING -> OPEN", gate()));
+	}
+
+	/**
+	 * Closing ends the timer, which limits the wait of the thread that has stopped the
+	 * store.
+	 */
+	@Test
+	void closeWaitsForAStopThatIsInProgress() {
+		delayResponse(this.first, LockScript.HEARTBEAT);
+		CompletableFuture<?> stopped = this.first.store.recovery().stop();
+		await(this.first.store.recovery().close());
+		assertThat(stopped).isDone();
 	}
 
 }
