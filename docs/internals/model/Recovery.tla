@@ -432,6 +432,9 @@ HoldersFindOut == \A g \in Valid, s \in DOMAIN srv : Serves(s, g) /\ g \in srv[s
 NoRecoveryIsSkipped == \A i \in Joined : \A b \in inst[i].beat :
     b.gate.epoch < 0 => inst[i].paused \/ b.server = inst[i].server
 
+(* No recovery ends while an instance is in the first epoch.  This needs no grants, which saves states. *)
+NobodyIsOverlooked == \A s \in DOMAIN srv, i \in Alive : srv[s].gate.open /\ srv[s].gate.epoch > 1 => inst[i].epoch # 1
+
 (* Without a failover or a restart, there is no recovery. *)
 NoFalseRecovery == Count = 1 => srv[1].pending = {}
 

@@ -83,6 +83,8 @@ class RecoveryProtocolBugsTests {
 			opened-epochs-ordered   | RecoveryThaw     | NoRecoveryIsSkipped
 			counter-ignored         | RecoverySnapshot | HoldersFindOut
 			earlier-grant-ignored   | RecoverySnapshot | HoldersFindOut
+			unlisted-not-awaited    | RecoveryLarge    | HoldersKeepLocks
+			unlisted-not-brought    | RecoveryLargeLeave | NobodyIsOverlooked
 			""")
 	void missingRuleForAnEventIsFound(String bug, String configuration, String property) throws Exception {
 		Verdict verdict = new ModelChecker("Recovery", this.directory).check(Configurations.plant(configuration, bug));

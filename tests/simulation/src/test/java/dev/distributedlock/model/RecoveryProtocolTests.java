@@ -54,7 +54,8 @@ class RecoveryProtocolTests {
 	@CsvSource({ "RecoveryFailback, 1034000", "RecoveryChain, 455000", "RecoveryCrash, 178000",
 			"RecoveryReaders, 713000", "RecoveryFrozen, 156000", "RecoveryThaw, 2000", "RecoveryPause, 240000",
 			"RecoveryJoin, 329000", "RecoveryLeave, 616000", "RecoverySnapshot, 214000", "RecoveryBatches, 168000",
-			"RecoveryBatchesChain, 148000" })
+			"RecoveryBatchesChain, 148000", "RecoveryLarge, 500000", "RecoveryLargeLeave, 3000",
+			"RecoveryLargeChain, 9000" })
 	void locksSurviveInLargerWorlds(String configuration, long leastStates) throws Exception {
 		check(configuration, leastStates);
 	}
