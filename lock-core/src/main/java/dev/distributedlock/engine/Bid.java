@@ -265,7 +265,10 @@ final class Bid implements AdmissionControl.Turn {
 		}
 	}
 
-	/** Processes the response to an attempt, which is either a result or a failure. */
+	/**
+	 * Processes the response to an attempt, which is a result, a failure, or neither if
+	 * an exchange has only released the lock.
+	 */
 	@SuppressWarnings("ReferenceEquality")
 	void onResponse(Attempt attempted, @Nullable AcquireResult result, @Nullable LockStoreException failure, long now,
 			Queue<Runnable> effects) {
@@ -285,6 +288,10 @@ final class Bid implements AdmissionControl.Turn {
 				this.denied = true;
 				this.holder = denial.holder();
 				retry(backoff().afterDenial(denial.holder()), now, effects);
+			}
+			else if (failure == null) {
+				this.stored = true;
+				this.dueAt = now;
 			}
 			else {
 				this.unanswered = true;

@@ -314,9 +314,10 @@ public interface LockStore extends AutoCloseable {
 	 * The outcome of an exchange.
 	 *
 	 * @param released whether the previous owner still held the lock by that grant
-	 * @param next the outcome of the attempt
+	 * @param next the outcome of the attempt; {@code null} if it has to be repeated,
+	 * because the store releases locks but grants none at present
 	 */
-	record Exchange(boolean released, AcquireResult next) {
+	record Exchange(boolean released, @Nullable AcquireResult next) {
 	}
 
 	/** A subscription that can be ended. */

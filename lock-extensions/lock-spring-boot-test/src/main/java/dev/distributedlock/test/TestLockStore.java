@@ -18,6 +18,7 @@ package dev.distributedlock.test;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -63,7 +64,7 @@ final class TestLockStore extends DelegatingLockStore {
 	public CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
 		return this.faults.around(() -> delegate().exchange(previous, token, next).thenApply((exchange) -> {
 			this.grants.ended(next.key(), previous);
-			seen(next, exchange.next());
+			seen(next, Objects.requireNonNull(exchange.next()));
 			return exchange;
 		}), StoreOperation.RELEASE, StoreOperation.ACQUIRE);
 	}

@@ -83,9 +83,8 @@ public final class SimulatedNetwork {
 			});
 			// No engine could detect the duplicate of a command that got a response.
 			if (twice && replyLost && !this.ordered) {
-				this.time.after(Math.min(LATEST, there + this.time.random.nextInt(400) * VirtualTime.MS), () -> {
-					Object ignored = repetition.get();
-				});
+				this.time.after(Math.min(LATEST, there + this.time.random.nextInt(400) * VirtualTime.MS),
+						() -> repeat(repetition));
 			}
 		}
 		this.time.after(this.node, TIMEOUT, () -> {
@@ -107,6 +106,10 @@ public final class SimulatedNetwork {
 		if (isLost()) {
 			this.time.after(this.node, this.time.random.nextInt(4000) * VirtualTime.MS, message);
 		}
+	}
+
+	private static void repeat(Supplier<?> command) {
+		Object ignored = command.get();
 	}
 
 	private boolean isLost() {

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -210,7 +211,7 @@ public final class JdbcLockStore implements LockStore {
 		enlist(next);
 		return submit(new ReleaseAndAttempt(previous, token, next))
 			.thenApply((exchange) -> new Exchange(exchange.released(),
-					settle(next, exchange.next(), /* again= */ false)));
+					settle(next, Objects.requireNonNull(exchange.next()), /* again= */ false)));
 	}
 
 	/**

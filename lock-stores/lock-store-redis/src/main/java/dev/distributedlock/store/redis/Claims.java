@@ -55,7 +55,7 @@ final class Claims {
 		}
 	}
 
-	void attempted(AcquireCommand command, AcquireResult result, long sentAt, long now) {
+	void attempted(AcquireCommand command, @Nullable AcquireResult result, long sentAt, long now) {
 		if (result instanceof Acquired tokens) {
 			Claim claim = this.owners.get(command.owner());
 			if (claim == null) {

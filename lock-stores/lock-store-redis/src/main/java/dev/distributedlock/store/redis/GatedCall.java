@@ -21,6 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.internal.StoreRecoveringException;
@@ -70,6 +71,8 @@ final class GatedCall<T> implements Response, PostponedCalls.Call {
 
 	private @Nullable String renewedOwner;
 
+	private @Nullable Supplier<CompletionStage<T>> alternative;
+
 	/**
 	 * Creates a call.
 	 * @param grants whether it may grant a lock, and so must wait for the whole recovery
@@ -89,6 +92,12 @@ final class GatedCall<T> implements Response, PostponedCalls.Call {
 	/** Sends a renewal, which waits only until its own grant is reclaimed. */
 	CompletionStage<T> sendRenewal(String owner) {
 		this.renewedOwner = owner;
+		return send();
+	}
+
+	/** Sends a command that is replaced by another one if it would have to wait. */
+	CompletionStage<T> sendOr(Supplier<CompletionStage<T>> other) {
+		this.alternative = other;
 		return send();
 	}
 
@@ -143,6 +152,13 @@ final class GatedCall<T> implements Response, PostponedCalls.Call {
 	}
 
 	private void postpone() {
+		if (this.alternative != null) {
+			CompletionStage<?> ignored = this.deadline.applyTo(this.alternative)
+				.handle((value, failure) -> (failure != null)
+						? this.result.completeExceptionally(RedisErrors.unwrapped(failure))
+						: this.result.complete(value));
+			return;
+		}
 		if (this.waitingSince == 0) {
 			this.waitingSince = this.membership.now() | 1;
 		}

@@ -135,7 +135,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		long sentAt = this.recovery.now();
 		Recorder<AcquireResult> recorder = (claims, result, now) -> claims.attempted(command, result, sentAt, now);
 		return (command.maxHolders() == 1 && command.tokenFloor() == 0) ? take(command, recorder)
-				: attempt("", command, RedisLockStore::result, recorder);
+				: attempt("", command, RedisLockStore::result, recorder).send();
 	}
 
 	/**
@@ -184,14 +184,16 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 	public CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
 		Release release = new Release(next.key(), previous, token);
 		long sentAt = this.recovery.now();
-		return release.watch(attempt(grant(previous, token), next,
+		GatedCall<Exchange> both = attempt(grant(previous, token), next,
 				(reply) -> new Exchange(release.acknowledged(reply.get(1)), result(reply)), (claims, exchange, now) -> {
 					claims.ended(previous, token);
 					claims.attempted(next, exchange.next(), sentAt, now);
-				}));
+				});
+		// The release must not wait for the end of a recovery, as an attempt does.
+		return release.watch(both.sendOr(() -> release.send().thenApply((released) -> new Exchange(released, null))));
 	}
 
-	private <T> CompletionStage<T> attempt(String previous, AcquireCommand command, Function<List<Object>, T> reader,
+	private <T> GatedCall<T> attempt(String previous, AcquireCommand command, Function<List<Object>, T> reader,
 			Recorder<T> recorder) {
 		String channel = channel(command);
 		String[] arguments = { command.owner(), millis(command.lease()), instance(command), channel,
@@ -202,8 +204,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		return new GatedCall<>(membership, /* grants= */ true,
 				(response) -> this.recovery.send(new ScriptCall(LockScript.ACQUIRE, keys(command.key()), arguments,
 						notingDenial(command, channel, response))),
-				reader, recorder)
-			.send();
+				reader, recorder);
 	}
 
 	/**
@@ -264,7 +265,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 	@Override
 	public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
 		Release release = new Release(key, owner, token);
-		return release.watch(release.send(this.places.of(owner), (reply) -> release.acknowledged(reply.get(0))));
+		return release.watch(release.send());
 	}
 
 	@Override
@@ -473,7 +474,11 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 			this.lost = this.membership.releasing(owner);
 		}
 
-		CompletionStage<Boolean> send(String place, Function<List<Object>, Boolean> reader) {
+		CompletionStage<Boolean> send() {
+			return send(RedisLockStore.this.places.of(this.owner), (reply) -> acknowledged(reply.get(0)));
+		}
+
+		private CompletionStage<Boolean> send(String place, Function<List<Object>, Boolean> reader) {
 			String[] arguments = { grant(this.owner, this.token),
 					countsListeners() + '\n' + this.key.value() + '\n' + place };
 			List<String> names = keys(this.key);

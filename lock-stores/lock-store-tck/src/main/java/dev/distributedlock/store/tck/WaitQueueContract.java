@@ -18,6 +18,7 @@ package dev.distributedlock.store.tck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -232,7 +233,7 @@ public interface WaitQueueContract extends StoreSubject {
 		AcquireCommand next = command(key);
 		Exchange exchange = await(store().exchange(owner, LockStore.ANY_GRANT, next));
 		assertThat(exchange.released()).isTrue();
-		assertThat(((Acquired) exchange.next()).token()).isGreaterThan(token);
+		assertThat(((Acquired) Objects.requireNonNull(exchange.next())).token()).isGreaterThan(token);
 		isKeptForMoreThan(key, Duration.ofSeconds(31));
 		assertThat(await(store().release(key, owner))).isFalse();
 		assertThat(await(store().release(key, next.owner()))).isTrue();

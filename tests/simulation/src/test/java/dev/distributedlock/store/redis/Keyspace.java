@@ -64,7 +64,10 @@ final class Keyspace {
 
 	long timeToLive(String key) {
 		Entry entry = entry(key);
-		return (entry == null) ? -2 : (entry.expiry == NEVER) ? -1 : entry.expiry - this.millis.getAsLong();
+		if (entry == null) {
+			return -2;
+		}
+		return (entry.expiry != NEVER) ? entry.expiry - this.millis.getAsLong() : -1;
 	}
 
 	private @Nullable Entry entry(String key) {

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -248,6 +249,38 @@ class SimulatedReclaimTests extends RecoveryScenario {
 		restart(all());
 		this.fleet.time.after(this.first.node, 0, response);
 		assertThat(await(call).token()).isGreaterThan(later.token());
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2 })
+	void reclaimWithoutARecoveryRestoresTheLengthOfALease(int maxHolders) {
+		Acquired held = acquire(this.first,
+				new AcquireCommand(KEY, "a", "shop", Duration.ofSeconds(3), /* waiting= */ false, 1, maxHolders));
+		RedisModel snapshot = master().successor(Origin.SNAPSHOT);
+		renew(this.first, "a", held);
+		failOver(snapshot, all());
+		run(29_000);
+		assertThat(outcomes(this.first)).isEmpty();
+		assertThat(holders()).containsExactly("a");
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 2_000 })
+	void releaseDoesNotWaitForARecoveryWithTheAttemptOfTheNextCaller(int millisAfterRestart) {
+		LockRequest request = LockRequest.of("order", 1).waitTime(LEASE);
+		LockLease lease = await(this.first.node.acquire(request));
+		// Another lease time rules out a hand-over.
+		CompletableFuture<LockLease> next = this.first.node.acquire(request.leaseTime(Duration.ofSeconds(20)));
+		restart(this.first, this.second);
+		run(millisAfterRestart);
+		CompletionStage<?> closed = lease.closeAsync();
+		run(50);
+		assertThat(closed).isCompleted();
+		assertThat(holders()).isEmpty();
+		assertThat(next).isNotDone();
+		follow(this.third);
+		run(1_200);
+		assertThat(next).isCompleted();
 	}
 
 }
