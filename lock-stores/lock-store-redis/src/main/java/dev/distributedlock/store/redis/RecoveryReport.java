@@ -18,6 +18,7 @@ package dev.distributedlock.store.redis;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,6 +49,8 @@ final class RecoveryReport {
 
 	private final Set<String> missing = new TreeSet<>();
 
+	private final Set<String> failingGates = new HashSet<>();
+
 	private boolean begun;
 
 	private long begunAt;
@@ -63,6 +66,7 @@ final class RecoveryReport {
 
 	/** Records the reply to a heartbeat. */
 	synchronized void heartbeat(String gate, Transition transition) {
+		this.failingGates.remove(gate);
 		HeartbeatReply before = transition.previous();
 		HeartbeatReply next = transition.last();
 		if (!this.begun && next.recovering()) {
@@ -124,8 +128,9 @@ final class RecoveryReport {
 		return members.stream().map((member) -> member.substring(member.indexOf(' ') + 1)).toList();
 	}
 
-	void roundFailed(String gate, Throwable failure) {
-		if (logger.isDebugEnabled()) {
+	/** Logs the first failure after a heartbeat, and not each retry. */
+	synchronized void roundFailed(String gate, Throwable failure) {
+		if (logger.isDebugEnabled() && this.failingGates.add(gate)) {
 			log(() -> logger.debug("{}: a heartbeat or a reclaim has failed: {}", gate, failure.getMessage()));
 		}
 	}

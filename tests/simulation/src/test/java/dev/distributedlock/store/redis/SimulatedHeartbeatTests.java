@@ -230,13 +230,16 @@ class SimulatedHeartbeatTests extends RecoveryScenario {
 		this.fleet.kill(this.third);
 		logging.setLogLevel(Recovery.class.getName(), LogLevel.DEBUG);
 		try {
-			restart(this.first);
+			restart();
+			run(2_000);
+			follow(this.first);
 			run(15_000);
 		}
 		finally {
 			logging.setLogLevel(Recovery.class.getName(), null);
 		}
 		assertThat(output.getOut().lines().filter((line) -> line.contains("DEBUG"))).satisfiesExactly(
+				(line) -> assertThat(line).contains("has failed"),
 				(line) -> assertThat(line).contains("OPEN -> RECLAIMING", gate(), "1 locks"),
 				(line) -> assertThat(line).contains("RECLAIMING -> WAITING", gate(), this.second.name),
 				(line) -> assertThat(line).contains("WAITING -> OPEN", gate()));
