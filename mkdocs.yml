@@ -130,6 +130,7 @@ nav:
   - Internals:
       - internals/design.md
       - internals/engine.md
+      - internals/recovery.md
       - internals/writing-a-store.md
       - internals/model/README.md
   - 中文:
