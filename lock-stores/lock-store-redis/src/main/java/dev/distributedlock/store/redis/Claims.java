@@ -78,11 +78,13 @@ final class Claims {
 			// The engine releases a grant to an unknown owner.
 			return true;
 		}
-		if (claim.knewEarlierMaster || (claim.tokens != null && claim.tokens.token() != grant.acquired().token())) {
+		boolean replaces = claim.tokens != null && claim.tokens.token() != grant.acquired().token()
+				&& claim.command.key().equals(grant.key());
+		if (claim.knewEarlierMaster || replaces) {
 			return false;
 		}
 		// A message for a known grant is no renewal.
-		claim.hold(grant.acquired(), grant.lease(), claim.renewedAt, now);
+		claim.hold(grant.acquired(), grant.lease().toNanos(), claim.renewedAt, now);
 		return true;
 	}
 
@@ -243,14 +245,15 @@ final class Claims {
 
 		/** The engine does not use a response that has taken longer than its lease. */
 		void confirm(Acquired granted, Duration lease, long sentAt, long now) {
-			hold(granted, lease, sentAt | 1, now);
-			this.confirmed |= now - sentAt < lease.toNanos();
+			long leaseNanos = lease.toNanos();
+			hold(granted, leaseNanos, sentAt | 1, now);
+			this.confirmed |= now - sentAt < leaseNanos;
 		}
 
-		void hold(Acquired granted, Duration lease, long confirmedAt, long now) {
+		void hold(Acquired granted, long leaseNanos, long confirmedAt, long now) {
 			if (this.tokens == null || this.tokens.token() <= granted.token()) {
 				boolean renewed = this.tokens != null && this.tokens.token() == granted.token();
-				long end = now + lease.toNanos();
+				long end = now + leaseNanos;
 				this.until = (end - this.until > 0) ? end : this.until;
 				this.tokens = granted;
 				this.renewedAt = renewed ? confirmedAt : 0;

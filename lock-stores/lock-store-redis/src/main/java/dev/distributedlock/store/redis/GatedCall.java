@@ -95,7 +95,10 @@ final class GatedCall<T> implements Response, PostponedCalls.Call {
 		return send();
 	}
 
-	/** Sends a command that is replaced by another one if it would have to wait. */
+	/**
+	 * Sends a command that is replaced by another one if it would have to wait for a
+	 * recovery.
+	 */
 	CompletionStage<T> sendOr(Supplier<CompletionStage<T>> other) {
 		this.alternative = other;
 		return send();
@@ -152,7 +155,7 @@ final class GatedCall<T> implements Response, PostponedCalls.Call {
 	}
 
 	private void postpone() {
-		if (this.alternative != null) {
+		if (this.alternative != null && this.membership.state.hasJoined()) {
 			CompletionStage<?> ignored = this.deadline.applyTo(this.alternative)
 				.handle((value, failure) -> (failure != null)
 						? this.result.completeExceptionally(RedisErrors.unwrapped(failure))

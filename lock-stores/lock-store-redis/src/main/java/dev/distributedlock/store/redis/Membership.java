@@ -71,12 +71,12 @@ final class Membership {
 
 	/** Adds the gate and the current epoch to a script, if recovery is on. */
 	ScriptCall gate(ScriptCall call) {
-		return isGated() ? call.with(this.gate, this.state.epochArgument()) : call;
+		return this.mode.isOn() ? call.with(this.gate, this.state.epochArgument()) : call;
 	}
 
 	/** See {@link MembershipState#admit}. Without the gate, no call waits. */
 	int admit(boolean grants, @Nullable String renewedOwner) {
-		return isGated() ? this.state.admit(grants, renewedOwner) : this.state.generation();
+		return this.mode.isOn() ? this.state.admit(grants, renewedOwner) : this.state.generation();
 	}
 
 	/** Resumes a call after the next heartbeat. */
@@ -97,7 +97,7 @@ final class Membership {
 		synchronized (this.state) {
 			boolean current = sentIn == this.state.generation();
 			if (current && this.mode.isEnabled()) {
-				recorder.record(this.state.claims, result, now());
+				recorder.record(this.state.claims, result, this.clock.nanos());
 			}
 			return current;
 		}
@@ -106,7 +106,7 @@ final class Membership {
 	void expect(AcquireCommand command) {
 		if (command.waiting() && this.mode.isEnabled()) {
 			synchronized (this.state) {
-				this.state.claims.expect(command, now());
+				this.state.claims.expect(command, this.clock.nanos());
 			}
 		}
 	}

@@ -151,13 +151,10 @@ final class MembershipState {
 	 * @param renewedOwner the owner whose grant it renews, if any
 	 */
 	synchronized int admit(boolean grants, @Nullable String renewedOwner) {
-		boolean admitted = switch (this.phase) {
-			case STARTING -> false;
-			// A release could pass the lock on while another shared grant is missing.
-			case RECLAIMING -> renewedOwner != null && this.reclaim.isCompleteFor(renewedOwner);
-			case WAITING -> !grants;
-			case OPEN -> true;
-		};
+		// A release during the reclaim could pass the lock on while another shared grant
+		// is missing.
+		boolean admitted = this.phase == Phase.OPEN || (this.phase == Phase.WAITING && !grants)
+				|| (this.phase == Phase.RECLAIMING && renewedOwner != null && this.reclaim.isCompleteFor(renewedOwner));
 		return admitted ? this.generation : NOT_READY;
 	}
 

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.internal.concurrent.Timeline;
@@ -62,7 +63,7 @@ final class Recovery {
 
 	private final RecoveryCommands commands;
 
-	private final List<Membership> memberships;
+	private final Membership[] memberships;
 
 	private final HeartbeatSchedule schedule;
 
@@ -82,8 +83,11 @@ final class Recovery {
 		this.timer = new HeartbeatTimer(time, rosters);
 		this.commands = new RecoveryCommands(transport, keys, colocation, releases, facts, options, this.mode,
 				this.timer, time);
-		this.memberships = IntStream.range(0, rosters).mapToObj(keys::roster).map(this::newMembership).toList();
-		this.schedule = new HeartbeatSchedule(this.memberships, this.mode, time, this::endIfSettled);
+		this.memberships = IntStream.range(0, rosters)
+			.mapToObj(keys::roster)
+			.map(this::newMembership)
+			.toArray(Membership[]::new);
+		this.schedule = new HeartbeatSchedule(List.of(this.memberships), this.mode, time, this::endIfSettled);
 	}
 
 	private Membership newMembership(List<String> roster) {
@@ -106,13 +110,13 @@ final class Recovery {
 	}
 
 	Membership membership(LockKey key) {
-		return this.memberships.get((this.memberships.size() > 1) ? RedisKeys.bucket(key) : 0);
+		return this.memberships[(this.memberships.length > 1) ? RedisKeys.bucket(key) : 0];
 	}
 
 	/** Sends a script that includes the gate, with the epoch of this instance. */
 	void send(ScriptCall call) {
-		int bucket = (this.memberships.size() > 1) ? this.keys.bucketOf(call.keys().get(0)) : 0;
-		this.transport.send(this.memberships.get(bucket).gate(call));
+		int bucket = (this.memberships.length > 1) ? this.keys.bucketOf(call.keys().get(0)) : 0;
+		this.transport.send(this.memberships[bucket].gate(call));
 	}
 
 	/** Adds a listener for messages, of which it gets only those that are safe to use. */
@@ -179,7 +183,7 @@ final class Recovery {
 			this.left = this.time.completeOnTimeout(result, false, LEAVE_NANOS);
 		}
 		CompletionStage<?> ignored = CompletableFuture
-			.allOf(this.memberships.stream().map((it) -> it.rounds.leave()).toArray(CompletableFuture<?>[]::new))
+			.allOf(Stream.of(this.memberships).map((it) -> it.rounds.leave()).toArray(CompletableFuture<?>[]::new))
 			.handle((done, failure) -> result.complete(true));
 		return result;
 	}

@@ -27,6 +27,8 @@ final class RecoveryMode {
 
 	private final Consumer<String> changes;
 
+	private final boolean enabled;
+
 	private volatile State state;
 
 	private String reason = "disabled";
@@ -36,12 +38,13 @@ final class RecoveryMode {
 	 * @param changes receives a description of each change, and must not block
 	 */
 	RecoveryMode(boolean enabled, Consumer<String> changes) {
-		this.state = enabled ? State.ASSUMED : State.DISABLED;
+		this.enabled = enabled;
+		this.state = enabled ? State.ASSUMED : State.OFF;
 		this.changes = changes;
 	}
 
 	boolean isEnabled() {
-		return this.state != State.DISABLED;
+		return this.enabled;
 	}
 
 	boolean isOn() {
@@ -81,7 +84,7 @@ final class RecoveryMode {
 	private void enter(State next, String cause) {
 		boolean changed;
 		synchronized (this) {
-			if (this.state == State.DISABLED || this.state == State.CLOSED) {
+			if (!this.enabled || this.state == State.CLOSED) {
 				return;
 			}
 			changed = this.state != next;
@@ -95,16 +98,13 @@ final class RecoveryMode {
 
 	private enum State {
 
-		/** Off by configuration. */
-		DISABLED,
-
 		/** On, although the server has not accepted a heartbeat yet. */
 		ASSUMED,
 
 		/** On. */
 		PROVED,
 
-		/** Off until the server accepts a heartbeat. */
+		/** Off by configuration, or until the server accepts a heartbeat. */
 		OFF,
 
 		/** Off for good. */

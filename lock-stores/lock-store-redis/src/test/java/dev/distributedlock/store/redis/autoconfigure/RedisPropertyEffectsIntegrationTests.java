@@ -72,8 +72,8 @@ class RedisPropertyEffectsIntegrationTests {
 		for (String client : List.of(REDISSON, LETTUCE)) {
 			this.table.row(nowhere, STARTS, false, client);
 			this.table.row("redis.fail-fast=false", STARTS, true, client, nowhere);
-			this.table.row("redis.recovery.enabled=false", store("recovery.options.enabled"), false, client);
-			this.table.row("redis.recovery.grace-period=7s", store("recovery.options.gracePeriod"), "PT7S", client);
+			this.table.row("redis.recovery.enabled=false", store("recovery.mode.enabled"), false, client);
+			this.table.row("redis.recovery.grace-period=7s", store("recovery.commands.gracePeriod"), "PT7S", client);
 		}
 		return this.table.tests();
 	}
