@@ -51,6 +51,11 @@ final class RecoveryLimits {
 	/** The times in the heartbeat replies of the current master. */
 	private final Set<Object> replies = new HashSet<>();
 
+	/**
+	 * When the grace periods end on masters that were replaced while they were waiting.
+	 */
+	private final Map<RedisModel, Long> unfinished = new HashMap<>();
+
 	private final VirtualTime time;
 
 	private final String gate;
@@ -77,6 +82,9 @@ final class RecoveryLimits {
 		long knownIfJoinedBy = Math.max(next.copiedAt,
 				this.members.values().stream().mapToLong((member) -> member.heardAt).min().orElse(0));
 		Set<SimulatedClient> forgotten = (exceeded() != null) ? Set.copyOf(this.awaited) : Set.of();
+		if (isAwaitingInstances()) {
+			this.unfinished.put(this.master, this.graceEnd);
+		}
 		this.known.clear();
 		this.members.forEach((client, member) -> {
 			if (member.joinedAt <= knownIfJoinedBy && !isSilent(member) && !forgotten.contains(client)) {
@@ -139,6 +147,10 @@ final class RecoveryLimits {
 
 	private boolean isSilent(Member member) {
 		return this.time.now() - member.heardAt > this.silence;
+	}
+
+	boolean hasGivenUpWaiting(RedisModel oldMaster) {
+		return this.time.now() >= this.unfinished.getOrDefault(oldMaster, Long.MAX_VALUE);
 	}
 
 	boolean hasGate() {

@@ -169,7 +169,7 @@ final class SimulatedRedis implements StoreUnderTest {
 
 	private void checkLimits(RedisModel server, String lock) {
 		int bucket = KEYS.bucketOf(lock);
-		Limit limit = roster(bucket).exceeded();
+		Limit limit = roster(bucket).hasGivenUpWaiting(server) ? Limit.GRACE_PERIOD : roster(bucket).exceeded();
 		if (server != master(bucket)
 				&& !server.holders(lock).containsAll(this.lastHolders.getOrDefault(List.of(server, lock), List.of()))) {
 			limit = Limit.EXPIRY_ON_OLD_MASTER;
