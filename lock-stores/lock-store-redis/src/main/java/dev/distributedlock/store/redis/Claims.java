@@ -46,11 +46,8 @@ final class Claims {
 
 	/** Notes an owner before its attempt, because a message may overtake the response. */
 	void expect(AcquireCommand command, long now) {
-		Claim claim = this.owners.get(command.owner());
-		if (claim == null) {
-			this.owners.put(command.owner(), new Claim(command, now));
-		}
-		else if (claim.until - now < 0) {
+		Claim claim = this.owners.putIfAbsent(command.owner(), new Claim(command, now));
+		if (claim != null && claim.until - now < 0) {
 			claim.until = now;
 		}
 	}

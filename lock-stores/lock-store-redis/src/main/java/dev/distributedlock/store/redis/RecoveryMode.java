@@ -48,8 +48,7 @@ final class RecoveryMode {
 	}
 
 	boolean isOn() {
-		State current = this.state;
-		return current == State.PROVED || current == State.ASSUMED;
+		return this.state.on;
 	}
 
 	synchronized String describe() {
@@ -99,16 +98,22 @@ final class RecoveryMode {
 	private enum State {
 
 		/** On, although the server has not accepted a heartbeat yet. */
-		ASSUMED,
+		ASSUMED(true),
 
 		/** On. */
-		PROVED,
+		PROVED(true),
 
 		/** Off by configuration, or until the server accepts a heartbeat. */
-		OFF,
+		OFF(false),
 
 		/** Off for good. */
-		CLOSED
+		CLOSED(false);
+
+		final boolean on;
+
+		State(boolean on) {
+			this.on = on;
+		}
 
 	}
 
