@@ -681,6 +681,7 @@ public abstract class dev.distributedlock.store.CommandDeadline {
 public class dev.distributedlock.store.DelegatingLockStore implements dev.distributedlock.store.LockStore {
   protected dev.distributedlock.store.DelegatingLockStore(dev.distributedlock.store.LockStore);
   protected final dev.distributedlock.store.LockStore delegate();
+  public dev.distributedlock.store.LockStore$Subscription addLossListener(dev.distributedlock.store.StoreListener);
   public dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener);
   public dev.distributedlock.store.StoreSleep sleepState();
   public dev.distributedlock.store.StoreTraits traits();
@@ -705,6 +706,7 @@ public interface dev.distributedlock.store.LockStore extends java.lang.AutoClose
   public abstract java.util.concurrent.CompletionStage<java.lang.Boolean> release(dev.distributedlock.LockKey, java.lang.String, long);
   public abstract java.util.concurrent.CompletionStage<java.lang.Boolean> renew(dev.distributedlock.LockKey, java.lang.String, long, java.time.Duration);
   public default dev.distributedlock.store.LockStore withKeyPrefix(java.lang.String);
+  public default dev.distributedlock.store.LockStore$Subscription addLossListener(dev.distributedlock.store.StoreListener);
   public default dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener);
   public default dev.distributedlock.store.StoreSleep sleepState();
   public default dev.distributedlock.store.StoreTraits traits();
@@ -1273,6 +1275,7 @@ public final class dev.distributedlock.store.redis.RecoveryOutcome extends java.
 }
 
 public abstract class dev.distributedlock.store.redis.RedisLockStore implements dev.distributedlock.store.LockStore {
+  public dev.distributedlock.store.LockStore$Subscription addLossListener(dev.distributedlock.store.StoreListener);
   public dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener);
   public dev.distributedlock.store.StoreTraits traits();
   public java.lang.String name();
