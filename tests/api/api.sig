@@ -685,6 +685,7 @@ public class dev.distributedlock.store.DelegatingLockStore implements dev.distri
   public dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener);
   public dev.distributedlock.store.StoreSleep sleepState();
   public dev.distributedlock.store.StoreTraits traits();
+  public java.lang.String describeLoad();
   public java.lang.String name();
   public java.util.List<java.util.concurrent.CompletionStage<java.lang.Boolean>> renewAll(java.util.List<dev.distributedlock.store.RenewCommand>);
   public java.util.concurrent.CompletionStage<dev.distributedlock.store.AcquireResult> acquire(dev.distributedlock.store.AcquireCommand);
@@ -710,6 +711,7 @@ public interface dev.distributedlock.store.LockStore extends java.lang.AutoClose
   public default dev.distributedlock.store.LockStore$Subscription subscribe(dev.distributedlock.store.StoreListener);
   public default dev.distributedlock.store.StoreSleep sleepState();
   public default dev.distributedlock.store.StoreTraits traits();
+  public default java.lang.String describeLoad();
   public default java.util.List<java.util.concurrent.CompletionStage<java.lang.Boolean>> renewAll(java.util.List<dev.distributedlock.store.RenewCommand>);
   public default java.util.concurrent.CompletionStage<dev.distributedlock.store.LockStore$Exchange> exchange(java.lang.String, long, dev.distributedlock.store.AcquireCommand);
   public default java.util.concurrent.CompletionStage<java.lang.Boolean> raiseTokens(dev.distributedlock.LockKey, java.lang.String, long);
@@ -897,6 +899,7 @@ public final class dev.distributedlock.store.jdbc.JdbcLockStore implements dev.d
   public dev.distributedlock.store.StoreTraits traits();
   public dev.distributedlock.store.jdbc.JdbcLockStore(javax.sql.DataSource);
   public dev.distributedlock.store.jdbc.JdbcLockStore(javax.sql.DataSource, dev.distributedlock.store.jdbc.JdbcLockStoreOptions);
+  public java.lang.String describeLoad();
   public java.lang.String name();
   public java.util.List<java.util.concurrent.CompletionStage<java.lang.Boolean>> renewAll(java.util.List<dev.distributedlock.store.RenewCommand>);
   public java.util.concurrent.CompletionStage<dev.distributedlock.store.AcquireResult> acquire(dev.distributedlock.store.AcquireCommand);

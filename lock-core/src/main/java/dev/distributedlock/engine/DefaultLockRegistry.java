@@ -108,7 +108,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 		this.timer = new TimerThread("distributed-lock-timer", builder.ticker);
 		this.time = (builder.ticker instanceof Timeline timeline) ? timeline : this.timer;
 		Duration timeout = builder.commandTimeout();
-		Rejections rejections = new Rejections(builder.keys, builder.storeName, timeout);
+		Rejections rejections = new Rejections(builder.keys, builder.storeName, timeout, builder.store::describeLoad);
 		// These threads run application code, which may block or wait for another lock.
 		// The common pool has too few threads for that.
 		Executor threads = ContinuationThreads.unlimited("distributed-lock-future-");

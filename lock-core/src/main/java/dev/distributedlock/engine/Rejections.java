@@ -16,6 +16,8 @@
 package dev.distributedlock.engine;
 
 import java.time.Duration;
+import java.util.Objects;
+import java.util.function.Supplier;
 
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockDeadlockException;
@@ -43,16 +45,20 @@ final class Rejections {
 
 	private final Duration timeout;
 
+	private final Supplier<@Nullable String> load;
+
 	/**
 	 * Creates rejections.
 	 * @param keys how keys are shown
 	 * @param store the name of the store
 	 * @param timeout how long to wait for a response from the store
+	 * @param load describes what the store's client is doing
 	 */
-	Rejections(LockKeyDisplay keys, String store, Duration timeout) {
+	Rejections(LockKeyDisplay keys, String store, Duration timeout, Supplier<@Nullable String> load) {
 		this.keys = keys;
 		this.store = store;
 		this.timeout = timeout;
+		this.load = load;
 	}
 
 	/**
@@ -102,9 +108,12 @@ final class Rejections {
 		LockRequest request = waiter.request();
 		boolean retryable = !(cause instanceof LockStoreException known) || known.isRetryable();
 		String what = (cause != null) ? "failed: " + cause.getMessage() : "did not answer";
-		return new Rejected(() -> new LockStoreException(lock(request) + " not acquired: the store '" + this.store
-				+ "' " + what + " (waited " + LockMessages.duration(waiter.waited(now)) + ")", cause, retryable,
-				request.name()));
+		String load = (cause != null) ? "" : load();
+		return new Rejected(
+				() -> new LockStoreException(
+						lock(request) + " not acquired: the store '" + this.store + "' " + what + " (waited "
+								+ LockMessages.duration(waiter.waited(now)) + ")" + load,
+						cause, retryable, request.name()));
 	}
 
 	/** Returns the rejection if the caller was interrupted or canceled its future. */
@@ -178,15 +187,21 @@ final class Rejections {
 
 	/** Returns the failure for a command that timed out. */
 	LockStoreException noResponse() {
-		return LockStoreException
-			.retryable("The store '" + this.store + "' did not answer within " + LockMessages.duration(this.timeout));
+		return LockStoreException.retryable(
+				"The store '" + this.store + "' did not answer within " + LockMessages.duration(this.timeout) + load());
 	}
 
 	/** Returns the failure of an attempt that could not be sent in time. */
 	LockStoreException overloaded() {
 		return LockStoreException
 			.retryable("The store '" + this.store + "' is overloaded: it responds more slowly than "
-					+ "locks are requested, so the request was not sent");
+					+ "locks are requested, so the request was not sent" + load());
+	}
+
+	private String load() {
+		// A mock returns null.
+		String state = Objects.requireNonNullElse(this.load.get(), "");
+		return state.isEmpty() ? "" : "; " + state;
 	}
 
 	/** Returns the description of a lock for use in a sentence. */

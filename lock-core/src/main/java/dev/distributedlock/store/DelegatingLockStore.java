@@ -140,6 +140,16 @@ public class DelegatingLockStore implements LockStore {
 		return this.delegate.sleepState();
 	}
 
+	/**
+	 * {@inheritDoc}
+	 * @hidden
+	 */
+	@Override
+	@Internal
+	public String describeLoad() {
+		return this.delegate.describeLoad();
+	}
+
 	@Override
 	public void close() {
 		this.delegate.close();

@@ -302,6 +302,17 @@ public interface LockStore extends AutoCloseable {
 	}
 
 	/**
+	 * Describes the connections and the waiting commands of this client, for the message
+	 * of a timeout. Does not block.
+	 * @return a short phrase, or an empty string
+	 * @hidden
+	 */
+	@Internal
+	default String describeLoad() {
+		return "";
+	}
+
+	/**
 	 * Releases the store's own resources: threads and subscriptions. Locks that are still
 	 * held end as if the instance had crashed. Further calls have no effect. Objects
 	 * supplied by the application, such as a client, stay open.

@@ -29,6 +29,8 @@ import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.StringUtils;
+
 /**
  * The health check of the store that holds the locks, independent of the health API,
  * which differs between Spring Boot 3 and 4.
@@ -89,7 +91,9 @@ public final class LockHealth {
 				all.put("state", "waking up");
 				return new Result("UNKNOWN", all, null);
 			}
-			all.put("error", "No response within " + this.timeout.toMillis() + " ms");
+			String load = this.store.describeLoad();
+			all.put("error", "No response within " + this.timeout.toMillis() + " ms"
+					+ (StringUtils.hasLength(load) ? " (" + load + ")" : ""));
 			return new Result("DOWN", all, null);
 		}
 		catch (ExecutionException ex) {

@@ -158,7 +158,7 @@ class LocalLockInterleavingTests {
 		private final List<Waiter> callers = IntStream.rangeClosed(0, KEEPER).mapToObj(Gate::waiter).toList();
 
 		private static Engine engine(LockStore store) {
-			Rejections rejections = new Rejections(LockKeyDisplay.PLAIN, "one", TIMEOUT);
+			Rejections rejections = new Rejections(LockKeyDisplay.PLAIN, "one", TIMEOUT, () -> "");
 			Timeline never = new Never();
 			EventDispatcher listeners = new EventDispatcher(List.of(), new EventQueue(never), Runnable::run);
 			StoreGateway gateway = new StoreGateway(store, "one", never, TIMEOUT, rejections, listeners);

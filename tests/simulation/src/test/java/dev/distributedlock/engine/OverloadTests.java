@@ -92,7 +92,7 @@ class OverloadTests {
 	private int keys;
 
 	private Engine engine() {
-		Rejections rejections = new Rejections(LockKeyDisplay.PLAIN, "slow", TIMEOUT);
+		Rejections rejections = new Rejections(LockKeyDisplay.PLAIN, "slow", TIMEOUT, () -> "");
 		EventDispatcher listeners = new EventDispatcher(List.of(), new EventQueue(this.time), this::soon);
 		StoreGateway gateway = new StoreGateway(this.store, "slow", this.time, TIMEOUT, rejections, listeners);
 		Policy policy = new Policy("shop", new HandOver(0, Duration.ZERO, false), TIMEOUT.toNanos(), gateway.traits(),

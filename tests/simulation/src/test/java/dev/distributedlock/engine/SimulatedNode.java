@@ -116,7 +116,7 @@ public final class SimulatedNode implements Timeline {
 		this.callers = 0;
 		this.line = this.store.connect(this, this.checks);
 		Duration timeout = Duration.ofNanos(SimulatedNetwork.TIMEOUT);
-		Rejections rejections = new Rejections(LockKeyDisplay.PLAIN, "simulated", timeout);
+		Rejections rejections = new Rejections(LockKeyDisplay.PLAIN, "simulated", timeout, () -> "");
 		EventDispatcher listeners = new EventDispatcher(List.of(new Ear()), new EventQueue(this), this::later);
 		StoreGateway gateway = new StoreGateway(this.line, "simulated", this, timeout, rejections, listeners);
 		HandOver handOver = new HandOver(List.of(0, 2, 32).get(random.nextInt(3)),

@@ -15,6 +15,8 @@
  */
 package dev.distributedlock.store.jdbc;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -67,7 +69,13 @@ public interface ChangingSettings {
 	 */
 	boolean isPoolEmpty();
 
-	/** Allows the next connection the {@link #WAKE_UP_TIMEOUT}. */
-	void expectWakeUp();
+	/**
+	 * Opens a connection with the settings that {@link #settings} has last found.
+	 * @param timeout the driver's timeout for each response during the login, unless the
+	 * application has set one
+	 * @return the connection
+	 * @throws SQLException if the login fails or times out
+	 */
+	Connection getConnection(Duration timeout) throws SQLException;
 
 }

@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
@@ -61,6 +62,13 @@ final class CommandQueues {
 			locks.remove();
 		}
 		return batch;
+	}
+
+	/** Returns the number of commands in all queues and lanes. */
+	synchronized int size() {
+		Stream<Map<?, List<LockCommand<?>>>> queues = Stream.concat(this.shared.values().stream(),
+				this.lanes.values().stream().map((lane) -> lane.waiting));
+		return queues.flatMap((queue) -> queue.values().stream()).mapToInt(List::size).sum();
 	}
 
 	synchronized boolean hasLane(String id) {

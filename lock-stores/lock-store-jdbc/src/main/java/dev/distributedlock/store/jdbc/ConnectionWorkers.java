@@ -19,23 +19,21 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.Ticker;
-import dev.distributedlock.internal.concurrent.DaemonThreads;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.jdbc.SessionSource.Opened;
 import org.jspecify.annotations.Nullable;
@@ -53,15 +51,19 @@ final class ConnectionWorkers implements AutoCloseable {
 	 * take them. So no call waits for a connection while another one is idle, and a database
 	 * that refuses further connections, or takes seconds to open one, only reduces throughput.
 	 *
-	 * One worker at a time opens its connection. If that fails while others have one, they do
-	 * the work alone for a while. If no other has one, all waiting calls fail with the reason,
+	 * One connection at a time is requested. If that fails while there are workers, they do the
+	 * work alone for a while. If there are none, all waiting calls fail with the reason,
 	 * unless a connection can be borrowed. That one is kept until it can be replaced.
 	 *
 	 * The last worker stays, so that the next call does not have to wait for a new connection,
 	 * until IdleSleep suspends the workers.
 	 *
-	 * A worker whose connection has expired starts a successor, and works until that one has
+	 * A worker whose connection has expired asks for a successor, and works until that one has
 	 * connected. An idle worker simply ends, unless it is the last one.
+	 *
+	 * Each event changes the state under the monitor, and then calls proceed(), which alone
+	 * assigns calls and requests connections. Nothing blocks under the monitor, and a worker
+	 * leaves before it closes its connection, so a thread that hangs holds up no other.
 	 */
 
 	private static final Logger logger = LoggerFactory.getLogger(ConnectionWorkers.class);
@@ -82,11 +84,15 @@ final class ConnectionWorkers implements AutoCloseable {
 
 	private final SessionSource sessions;
 
+	private final ConnectionOpener opener;
+
+	private final IntSupplier queuedCommands;
+
 	private final int max;
 
 	private final String table;
 
-	private final Ticker ticker;
+	private final Timeline timeline;
 
 	private final AtomicLong numbers = new AtomicLong();
 
@@ -96,17 +102,23 @@ final class ConnectionWorkers implements AutoCloseable {
 
 	/** The workers that have a connection. */
 	@GuardedBy("this")
-	private final Set<Worker> workers = new HashSet<>();
+	private final List<Worker> workers = new ArrayList<>();
 
 	/** The idle workers, most recently used first. */
 	@GuardedBy("this")
 	private final Deque<Worker> idle = new ArrayDeque<>();
 
+	/** The connection that was requested, until it arrives, fails or is overdue. */
 	@GuardedBy("this")
-	private @Nullable Thread opening;
+	private @Nullable Request request;
 
+	/** Whether the last worker has ended, and no login has been tried since. */
 	@GuardedBy("this")
-	private long rejectedUntil;
+	private boolean reconnects;
+
+	/** The time of the last failed login, unless one has succeeded since. */
+	@GuardedBy("this")
+	private OptionalLong rejectedAt = OptionalLong.empty();
 
 	/** Whether the failure to replace a connection has been logged. */
 	@GuardedBy("this")
@@ -130,17 +142,20 @@ final class ConnectionWorkers implements AutoCloseable {
 
 	/**
 	 * Creates the workers, none of which has started yet.
+	 * @param queuedCommands counts the commands that no call contains yet, for messages
 	 * @param max the maximum number of workers
 	 * @param table the lock table, for messages
 	 */
-	ConnectionWorkers(SessionSource sessions, int max, String table, Ticker ticker) {
+	ConnectionWorkers(SessionSource sessions, ConnectionOpener opener, IntSupplier queuedCommands, int max,
+			String table, Timeline timeline) {
 		this.sessions = sessions;
+		this.opener = opener;
+		this.queuedCommands = queuedCommands;
 		this.max = max;
 		this.table = table;
-		this.ticker = ticker;
-		this.rejectedUntil = ticker.nanos();
-		this.failedAt = this.rejectedUntil;
-		this.brokenAt = this.rejectedUntil;
+		this.timeline = timeline;
+		this.failedAt = timeline.nanos();
+		this.brokenAt = this.failedAt;
 	}
 
 	/**
@@ -166,101 +181,118 @@ final class ConnectionWorkers implements AutoCloseable {
 	}
 
 	private void add(Call<?> call) {
-		boolean added = false;
-		try {
-			synchronized (this) {
-				added = !this.closed && this.calls.size() < MAX_CALLS && this.calls.add(call);
-				distribute();
-			}
+		boolean added;
+		synchronized (this) {
+			added = !this.closed && this.calls.size() < MAX_CALLS && this.calls.add(call);
 		}
-		// No thread could be started. The call must complete, as others may depend on it.
-		catch (OutOfMemoryError ex) {
-			rejected(ex);
+		if (added) {
+			proceed();
 		}
-		if (!added) {
+		else {
 			call.fail(this.closed ? "The store was closed" : MAX_CALLS + " calls are waiting for the database");
 		}
 	}
 
-	/** Gives calls to idle workers, and starts another worker if some are left over. */
-	@GuardedBy("this")
-	private void distribute() {
-		while (!this.idle.isEmpty() && mayBegin(this.calls.peek())) {
-			this.idle.pop().take(this.calls.remove());
+	/** Gives calls to idle workers, and requests a connection if one is needed. */
+	private void proceed() {
+		Request next;
+		synchronized (this) {
+			while (!this.idle.isEmpty() && mayBegin(this.calls.peek())) {
+				this.idle.pop().take(this.calls.remove());
+			}
+			if (this.request != null || this.closed || !needsConnection()) {
+				return;
+			}
+			next = new Request();
+			this.request = next;
 		}
-		boolean allowed = this.workers.isEmpty() || (this.workers.size() < this.max && !isRejected());
-		if (!this.calls.isEmpty() && this.idle.isEmpty() && allowed) {
-			start();
-		}
+		this.opener.open(next);
 	}
 
 	@GuardedBy("this")
 	private boolean mayBegin(@Nullable Call<?> call) {
-		int busy = this.workers.size() - this.idle.size();
-		return call != null && busy < Math.max(1, this.max - call.urgency.spared);
+		return call != null && busy() < Math.max(1, this.max - call.urgency.spared);
 	}
 
 	@GuardedBy("this")
-	private boolean isRejected() {
-		return this.ticker.nanos() - this.rejectedUntil < 0;
+	private int busy() {
+		return this.workers.size() - this.idle.size();
+	}
+
+	@GuardedBy("this")
+	private boolean needsConnection() {
+		if (this.workers.isEmpty()) {
+			return !this.calls.isEmpty() || (this.reconnects && !this.suspended);
+		}
+		if (!this.calls.isEmpty() && this.idle.isEmpty() && this.workers.size() < this.max) {
+			return !isRejectedWithin(REJECTION_NANOS);
+		}
+		return !isRejectedWithin(SessionSource.RETRY_NANOS) && this.workers.stream().anyMatch(Worker::awaitsSuccessor);
+	}
+
+	@GuardedBy("this")
+	private boolean isRejectedWithin(long nanos) {
+		return this.rejectedAt.isPresent() && this.timeline.nanos() - this.rejectedAt.getAsLong() < nanos;
 	}
 
 	/** Returns whether the database has refused the only connection. */
 	synchronized boolean isStarving() {
-		return this.workers.isEmpty() && isRejected();
+		return this.workers.isEmpty() && isRejectedWithin(REJECTION_NANOS);
+	}
+
+	/** Describes the connections and the waiting commands, for messages. */
+	synchronized String describe() {
+		int waiting = this.queuedCommands.getAsInt()
+				+ this.calls.stream().mapToInt((call) -> call.work.commandCount()).sum();
+		return "connections: " + this.workers.size() + " open, " + busy() + " busy, " + this.opener.opening()
+				+ " opening; commands waiting: " + waiting;
+	}
+
+	private LockStoreException exception(Throwable failure) {
+		return SqlProblem.exception(failure, this.table, describe());
+	}
+
+	/** Adds a worker, unless its connection has arrived too late to be of use. */
+	private synchronized boolean join(Worker worker, Request answered) {
+		forget(answered);
+		if (this.closed || this.sessions.isObsolete(worker.opened)) {
+			return false;
+		}
+		this.reconnects = false;
+		this.rejectedAt = OptionalLong.empty();
+		this.warned = false;
+		this.workers.stream().filter(Worker::isExpired).findFirst().ifPresent(this::retire);
+		if (this.workers.stream().filter((other) -> !other.retired).count() >= this.max) {
+			return false;
+		}
+		this.workers.add(worker);
+		this.idle.push(worker);
+		return true;
 	}
 
 	@GuardedBy("this")
-	private void start() {
-		if (this.opening == null && !this.closed) {
-			// Inherits no thread-locals, or a routing DataSource would choose the
-			// caller's tenant.
-			Thread thread = new DaemonThreads("distributed-lock-jdbc").newThread(this::run);
-			thread.start();
-			this.opening = thread;
+	private void forget(Request answered) {
+		if (answered.equals(this.request)) {
+			this.request = null;
 		}
 	}
 
-	private void run() {
-		Opened opened;
-		try {
-			opened = this.sessions.openOrBorrow(this::mayBorrow);
-		}
-		// Kotlin code can throw undeclared checked exceptions.
-		catch (Throwable ex) {
-			rejected(ex);
-			return;
-		}
-		Worker worker = new Worker(opened);
-		boolean usable = false;
-		try {
-			begin(worker);
-			usable = worker.work();
-		}
-		finally {
-			opened.close(usable, worker.reasonToEnd(usable));
-			end(worker);
-		}
-	}
-
-	private synchronized boolean mayBorrow() {
-		return this.workers.isEmpty() && (this.calls.isEmpty() || !this.calls.stream().allMatch(Call::background));
-	}
-
-	private void rejected(Throwable failure) {
+	private void rejected(Request answered, Throwable failure) {
+		LockStoreException reason = exception(failure);
 		List<Call<?>> lost;
 		boolean warn;
 		synchronized (this) {
-			this.opening = null;
-			this.rejectedUntil = this.ticker.nanos() + REJECTION_NANOS;
+			forget(answered);
+			this.reconnects = false;
+			this.rejectedAt = OptionalLong.of(this.timeline.nanos());
 			lost = this.workers.isEmpty() ? removeCalls() : List.of();
-			warn = !this.warned && !this.closed && this.workers.stream().anyMatch(Worker::needsSuccessor);
+			warn = !this.warned && !this.closed && this.workers.stream().anyMatch(Worker::isExpired);
 			this.warned |= warn;
 		}
-		lost.forEach((call) -> call.response.completeExceptionally(SqlProblem.exception(failure, this.table)));
+		lost.forEach((call) -> call.response.completeExceptionally(reason));
 		if (warn) {
 			logger.warn("The lock store cannot replace its connections, and keeps using those that are open. {}",
-					SqlProblem.exception(failure, this.table).getMessage());
+					reason.getMessage());
 		}
 	}
 
@@ -271,34 +303,21 @@ final class ConnectionWorkers implements AutoCloseable {
 		return removed;
 	}
 
-	private synchronized void begin(Worker worker) {
-		this.opening = null;
-		this.warned = false;
-		this.workers.stream().filter(Worker::needsSuccessor).findAny().ifPresent(this::retire);
-		this.workers.add(worker);
-		rest(worker);
-	}
-
 	/** Lets a worker end after its current call. */
 	private synchronized void retire(Worker worker) {
 		worker.retired = true;
 		this.idle.remove(worker);
-		LockSupport.unpark(worker.thread);
+		worker.wake();
 	}
 
-	private synchronized void rest(Worker worker) {
-		worker.call = null;
-		if (!worker.retired) {
-			this.idle.push(worker);
-			distribute();
+	private void rest(Worker worker) {
+		synchronized (this) {
+			worker.call = null;
+			if (!worker.retired) {
+				this.idle.push(worker);
+			}
 		}
-	}
-
-	private synchronized void startSuccessor(Worker worker) {
-		long sinceRejection = this.ticker.nanos() - (this.rejectedUntil - REJECTION_NANOS);
-		if (!worker.retired && (!this.warned || sinceRejection >= SessionSource.RETRY_NANOS)) {
-			start();
-		}
+		proceed();
 	}
 
 	/** Stops an idle worker, unless it is the last one or has just received a call. */
@@ -307,21 +326,18 @@ final class ConnectionWorkers implements AutoCloseable {
 		return (this.closed || this.suspended || !last) && this.idle.remove(worker) && this.workers.remove(worker);
 	}
 
-	private void end(Worker worker) {
+	private void leave(Worker worker) {
 		Call<?> call;
 		synchronized (this) {
 			this.idle.remove(worker);
-			this.workers.remove(worker);
+			this.reconnects |= this.workers.remove(worker) && this.workers.isEmpty();
 			call = worker.call;
-			if (this.workers.isEmpty() && !(this.suspended && this.calls.isEmpty())) {
-				start();
-			}
-			distribute();
 		}
 		if (call != null && !call.response.isDone()) {
 			// The call has not started, or is retried.
 			add(call);
 		}
+		proceed();
 	}
 
 	/**
@@ -335,10 +351,6 @@ final class ConnectionWorkers implements AutoCloseable {
 			this.closed = true;
 			lost = removeCalls();
 			left = List.copyOf(this.workers);
-			if (this.opening != null) {
-				// A pool that is also being closed may block it for a long time.
-				this.opening.interrupt();
-			}
 		}
 		lost.forEach((call) -> call.fail("The store was closed"));
 		awaitEnd(left);
@@ -351,7 +363,7 @@ final class ConnectionWorkers implements AutoCloseable {
 	/** While suspended, calls are still served, but idle workers are stopped. */
 	synchronized void setSuspended(boolean suspended) {
 		this.suspended = suspended;
-		this.workers.forEach((worker) -> LockSupport.unpark(worker.thread));
+		this.workers.forEach(Worker::wake);
 	}
 
 	/** Waits briefly until idle workers have closed their connections. */
@@ -364,11 +376,11 @@ final class ConnectionWorkers implements AutoCloseable {
 	}
 
 	private void awaitEnd(List<Worker> left) {
-		left.forEach((worker) -> LockSupport.unpark(worker.thread));
-		long end = this.ticker.nanos() + CLOSE_NANOS;
+		left.forEach(Worker::wake);
+		long end = this.timeline.nanos() + CLOSE_NANOS;
 		try {
 			for (Worker worker : left) {
-				TimeUnit.NANOSECONDS.timedJoin(worker.thread, end - this.ticker.nanos());
+				this.timeline.await(worker.ended, end - this.timeline.nanos());
 			}
 		}
 		catch (InterruptedException ex) {
@@ -404,6 +416,11 @@ final class ConnectionWorkers implements AutoCloseable {
 
 		T run(Connection connection) throws SQLException;
 
+		/** Returns the number of commands that it contains, for messages. */
+		default int commandCount() {
+			return 1;
+		}
+
 	}
 
 	private record Call<T>(Urgency urgency, long number, Work<T> work, CommandDeadline deadline,
@@ -420,17 +437,47 @@ final class ConnectionWorkers implements AutoCloseable {
 
 	}
 
+	/** The request for the connection of a new worker. */
+	private final class Request implements ConnectionOpener.Recipient {
+
+		@Override
+		public void use(Opened opened) {
+			new Worker(opened).run(this);
+		}
+
+		@Override
+		public void failed(Throwable failure) {
+			rejected(this, failure);
+		}
+
+		@Override
+		public boolean mayBorrow() {
+			synchronized (ConnectionWorkers.this) {
+				Queue<Call<?>> waiting = ConnectionWorkers.this.calls;
+				return ConnectionWorkers.this.workers.isEmpty()
+						&& (waiting.isEmpty() || !waiting.stream().allMatch(Call::background));
+			}
+		}
+
+	}
+
 	private final class Worker {
 
-		private final Thread thread = Thread.currentThread();
-
 		private final Opened opened;
+
+		/** Completes when the connection is closed. */
+		private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+
+		private volatile CompletableFuture<Boolean> woken = new CompletableFuture<>();
 
 		private volatile @Nullable Call<?> call;
 
 		private volatile boolean retired;
 
-		private long usedAt = ConnectionWorkers.this.ticker.nanos();
+		/** Whether its connection has expired, and is still needed. */
+		private volatile boolean wantsSuccessor;
+
+		private long usedAt = ConnectionWorkers.this.timeline.nanos();
 
 		private @Nullable Throwable failure;
 
@@ -438,42 +485,79 @@ final class ConnectionWorkers implements AutoCloseable {
 			this.opened = opened;
 		}
 
-		private boolean needsSuccessor() {
+		private boolean isExpired() {
 			return !this.retired && ConnectionWorkers.this.sessions.isExpired(this.opened);
+		}
+
+		private boolean awaitsSuccessor() {
+			return this.wantsSuccessor && !this.retired;
 		}
 
 		private void take(Call<?> call) {
 			this.call = call;
-			LockSupport.unpark(this.thread);
+			wake();
+		}
+
+		private void wake() {
+			this.woken.complete(true);
+		}
+
+		private void run(Request request) {
+			boolean usable = false;
+			try {
+				usable = !join(this, request) || work();
+			}
+			finally {
+				try {
+					leave(this);
+				}
+				finally {
+					this.opened.close(usable, reasonToEnd(usable));
+					this.ended.complete(true);
+				}
+			}
 		}
 
 		/** Works until it is dismissed, or returns {@code false} if a call has failed. */
 		private boolean work() {
+			proceed();
 			while (true) {
+				// Replaced before the state is read, so that no change is missed.
+				this.woken = new CompletableFuture<>();
 				ConnectionWorkers.this.sessions.checkSettings();
 				// Read before the call: a retired worker receives no further one.
 				boolean done = this.retired;
 				Call<?> next = this.call;
-				long rested = ConnectionWorkers.this.ticker.nanos() - this.usedAt;
-				boolean expired = needsSuccessor();
+				long rested = ConnectionWorkers.this.timeline.nanos() - this.usedAt;
+				boolean expired = isExpired();
 				long longest = (expired || ConnectionWorkers.this.suspended) ? SURPLUS_NANOS : Long.MAX_VALUE;
 				if (next == null && (done || ((rested >= longest || ConnectionWorkers.this.closed) && dismiss(this)))) {
 					return true;
 				}
-				// An idle worker starts one only after it could have been dismissed.
-				if (expired && (next != null || rested >= longest)) {
-					startSuccessor(this);
+				// An idle worker asks for one only after it could have been dismissed.
+				this.wantsSuccessor = expired && (next != null || rested >= longest);
+				if (this.wantsSuccessor) {
+					proceed();
 				}
 				if (next == null) {
-					long left = (rested < longest) ? longest - rested : Long.MAX_VALUE;
-					LockSupport.parkNanos(this, Math.min(left, SessionSource.CHECK_NANOS));
+					pause((rested < longest) ? longest - rested : Long.MAX_VALUE);
 				}
-				else if (isUsable(rested) && run(next)) {
-					this.usedAt = ConnectionWorkers.this.ticker.nanos();
+				else if (isUsable(rested) && execute(next)) {
+					this.usedAt = ConnectionWorkers.this.timeline.nanos();
+					rest(this);
 				}
 				else {
 					return false;
 				}
+			}
+		}
+
+		private void pause(long nanos) {
+			try {
+				ConnectionWorkers.this.timeline.await(this.woken, Math.min(nanos, SessionSource.CHECK_NANOS));
+			}
+			catch (InterruptedException ex) {
+				// A worker ends with its store, because held locks depend on it.
 			}
 		}
 
@@ -484,12 +568,13 @@ final class ConnectionWorkers implements AutoCloseable {
 			if (!usable && !ConnectionWorkers.this.sessions.isObsolete(this.opened)) {
 				return "it or another connection has failed its validation";
 			}
-			return ConnectionWorkers.this.closed ? "the store is closed"
-					: ConnectionWorkers.this.sessions.expiry(this.opened).orElse("the store is asleep or suspended");
+			return ConnectionWorkers.this.closed ? "the store is closed" : ConnectionWorkers.this.sessions
+				.expiry(this.opened)
+				.orElse(ConnectionWorkers.this.suspended ? "the store is asleep or suspended" : "it is not needed");
 		}
 
 		private boolean isUsable(long rested) {
-			long start = ConnectionWorkers.this.ticker.nanos();
+			long start = ConnectionWorkers.this.timeline.nanos();
 			if (this.usedAt - ConnectionWorkers.this.brokenAt < 0
 					|| ConnectionWorkers.this.sessions.isObsolete(this.opened)) {
 				return false;
@@ -502,18 +587,17 @@ final class ConnectionWorkers implements AutoCloseable {
 			return false;
 		}
 
-		private <T> boolean run(Call<T> next) {
-			long start = ConnectionWorkers.this.ticker.nanos();
+		private <T> boolean execute(Call<T> next) {
+			long start = ConnectionWorkers.this.timeline.nanos();
 			try {
 				var ignored = next.deadline.hasPassed()
 						? next.response.completeExceptionally(CommandDeadline.exceeded())
 						: next.response.complete(this.opened.session().run(next.work));
-				rest(this);
 				return true;
 			}
 			// Even after an Error, the caller must not be left waiting.
 			catch (Throwable ex) {
-				ConnectionWorkers.this.failedAt = ConnectionWorkers.this.ticker.nanos();
+				ConnectionWorkers.this.failedAt = ConnectionWorkers.this.timeline.nanos();
 				this.failure = ex;
 				boolean stale = SqlProblem.of(ex).isCuredByReconnecting();
 				if (!next.retried && (stale || isRepeatable(next, ex, ConnectionWorkers.this.failedAt - start))) {
@@ -523,7 +607,7 @@ final class ConnectionWorkers implements AutoCloseable {
 					this.call = next.retry();
 				}
 				else {
-					next.response.completeExceptionally(SqlProblem.exception(ex, ConnectionWorkers.this.table));
+					next.response.completeExceptionally(exception(ex));
 				}
 				return false;
 			}

@@ -51,7 +51,7 @@ final class GroupCommit {
 	/** The number of parts into which a failed batch is split. */
 	private static final int PARTS = 8;
 
-	private final CommandQueues queues = new CommandQueues();
+	private final CommandQueues queues;
 
 	private final AtomicBoolean probing = new AtomicBoolean();
 
@@ -63,7 +63,9 @@ final class GroupCommit {
 
 	private final LockTableCheck check;
 
-	GroupCommit(LockRows lockRows, BatchRows batchRows, ConnectionWorkers workers, LockTableCheck check) {
+	GroupCommit(CommandQueues queues, LockRows lockRows, BatchRows batchRows, ConnectionWorkers workers,
+			LockTableCheck check) {
+		this.queues = queues;
 		this.check = check;
 		this.lockRows = lockRows;
 		this.batchRows = batchRows;
@@ -119,7 +121,7 @@ final class GroupCommit {
 		}
 		for (int i = 0; i < PARTS; i++) {
 			List<List<LockCommand<?>>> part = locks.subList(locks.size() * i / PARTS, locks.size() * (i + 1) / PARTS);
-			new Batch(() -> part.stream().flatMap(List::stream).toList()).send(urgency);
+			new Batch(part.stream().flatMap(List::stream).toList()).send(urgency);
 		}
 	}
 
@@ -140,7 +142,7 @@ final class GroupCommit {
 	}
 
 	/** The commands of one call to a worker, which may run it repeatedly. */
-	private final class Batch {
+	private final class Batch implements ConnectionWorkers.Work<Boolean> {
 
 		private final Supplier<List<LockCommand<?>>> source;
 
@@ -156,9 +158,14 @@ final class GroupCommit {
 			this.source = source;
 		}
 
+		Batch(List<LockCommand<?>> commands) {
+			this(() -> commands);
+			this.commands = commands;
+		}
+
 		void send(Urgency urgency) {
 			// Each command keeps its own deadline.
-			CommandDeadline.NONE.applyTo(() -> GroupCommit.this.workers.call(urgency, this::run))
+			CommandDeadline.NONE.applyTo(() -> GroupCommit.this.workers.call(urgency, this))
 				.whenComplete((done, failure) -> finish(failure));
 		}
 
@@ -169,7 +176,13 @@ final class GroupCommit {
 			return this.commands;
 		}
 
-		private boolean run(Connection connection) throws SQLException {
+		@Override
+		public int commandCount() {
+			return (this.commands != null) ? this.commands.size() : 0;
+		}
+
+		@Override
+		public Boolean run(Connection connection) throws SQLException {
 			this.rejected = false;
 			if (!commands().isEmpty() && commands().get(0).urgency == Urgency.ATTEMPT) {
 				GroupCommit.this.check.beforeGrant(connection);

@@ -50,6 +50,8 @@ final class IdleSleep implements StoreSleep {
 
 	private final SessionSource sessions;
 
+	private final ConnectionOpener opener;
+
 	private final ConnectionWorkers workers;
 
 	private final @Nullable PostgresChannel channel;
@@ -66,10 +68,11 @@ final class IdleSleep implements StoreSleep {
 	@GuardedBy("this")
 	private boolean suspended;
 
-	IdleSleep(Timeline timeline, SessionSource sessions, ConnectionWorkers workers, @Nullable PostgresChannel channel,
-			Housekeeping housekeeping) {
+	IdleSleep(Timeline timeline, SessionSource sessions, ConnectionOpener opener, ConnectionWorkers workers,
+			@Nullable PostgresChannel channel, Housekeeping housekeeping) {
 		this.timeline = timeline;
 		this.sessions = sessions;
+		this.opener = opener;
 		this.workers = workers;
 		this.channel = channel;
 		this.housekeeping = housekeeping;
@@ -151,7 +154,7 @@ final class IdleSleep implements StoreSleep {
 		this.timeline.after(ChangingSettings.WAKE_UP_TIMEOUT.toNanos(), () -> ended.complete(true));
 		this.awake = ended;
 		this.asleep = false;
-		this.sessions.expectWakeUp();
+		this.opener.expectWakeUp();
 		applyToWorkers();
 		connect().whenComplete((connected, failure) -> {
 			applyToChannel();

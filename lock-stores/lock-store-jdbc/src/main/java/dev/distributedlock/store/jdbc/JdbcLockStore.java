@@ -27,6 +27,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadFactory;
 
 import javax.sql.DataSource;
 
@@ -35,6 +36,8 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.internal.Internal;
+import dev.distributedlock.internal.concurrent.DaemonThreads;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.internal.concurrent.TimerThread;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
@@ -89,11 +92,15 @@ public final class JdbcLockStore implements LockStore {
 
 	private final LockTableCheck tableCheck;
 
-	private final TimerThread timer = new TimerThread("distributed-lock-jdbc-timer");
+	private final Timeline timer;
+
+	private final Runnable stopTimer;
 
 	private final Subscribers subscribers = new Subscribers();
 
 	private final LockRows lockRows;
+
+	private final ConnectionOpener opener;
 
 	private final ConnectionWorkers workers;
 
@@ -124,9 +131,27 @@ public final class JdbcLockStore implements LockStore {
 	 * @throws LockStoreException if the database product cannot be determined
 	 */
 	public JdbcLockStore(DataSource dataSource, JdbcLockStoreOptions options) {
+		this(dataSource, options, new TimerThread("distributed-lock-jdbc-timer"));
+	}
+
+	/**
+	 * The threads inherit no thread-locals, or a routing data source would choose the
+	 * tenant of a caller.
+	 */
+	private JdbcLockStore(DataSource dataSource, JdbcLockStoreOptions options, TimerThread timer) {
+		this(dataSource, options, timer, timer::close, new DaemonThreads("distributed-lock-jdbc"));
+	}
+
+	JdbcLockStore(DataSource dataSource, JdbcLockStoreOptions options, Timeline timer, Runnable stopTimer,
+			ThreadFactory threads) {
+		this.timer = timer;
+		this.stopTimer = stopTimer;
 		SessionSource sessions = new SessionSource(dataSource, options.commandTimeout().plus(GRACE), this.timer);
 		this.options = options;
-		this.workers = new ConnectionWorkers(sessions, options.workers(), options.table(), this.timer);
+		CommandQueues queues = new CommandQueues();
+		this.opener = new ConnectionOpener(sessions, options.commandTimeout(), timer, threads);
+		this.workers = new ConnectionWorkers(sessions, this.opener, queues::size, options.workers(), options.table(),
+				timer);
 		this.dialect = (options.dialect() != null) ? JdbcDialect.of(options.dialect()) : detect();
 		if (this.dialect == JdbcDialect.SQLSERVER || this.dialect == JdbcDialect.ORACLE) {
 			logger.info("The lock store's dialect '{}' has never been tested on a real server", this.dialect.id());
@@ -136,14 +161,14 @@ public final class JdbcLockStore implements LockStore {
 		this.poll = new GrantPoll(this.subscribers, this.timer, options.pollInterval(), this::receivesNoMessages,
 				this::observe);
 		this.channel = (this.dialect.canNotify() && options.notifications()) ? new PostgresChannel(sessions,
-				this.workers::isStarving, this.timer, this.subscribers, this.poll::start) : null;
+				this.opener, this.workers::isStarving, this.timer, this.subscribers, this.poll::start) : null;
 		this.lockRows = new LockRows(this.table,
 				(this.channel != null) ? this.channel.name() : LockTable.NOWHERE + UUID.randomUUID());
 		BatchRows batchRows = new BatchRows(this.table, this.lockRows);
-		this.commands = new GroupCommit(this.lockRows, batchRows, this.workers, this.tableCheck);
+		this.commands = new GroupCommit(queues, this.lockRows, batchRows, this.workers, this.tableCheck);
 		this.traits = traits(this.channel != null);
 		this.housekeeping = new Housekeeping(this.timer, this.workers, this.table, batchRows, purgeAfter());
-		this.sleep = new IdleSleep(this.timer, sessions, this.workers, this.channel, this.housekeeping);
+		this.sleep = new IdleSleep(this.timer, sessions, this.opener, this.workers, this.channel, this.housekeeping);
 		this.housekeeping.start();
 		// An in-memory database would be dropped with its last connection.
 		if (this.dialect != JdbcDialect.H2) {
@@ -167,7 +192,7 @@ public final class JdbcLockStore implements LockStore {
 			return await(this.workers.call(Urgency.ATTEMPT, JdbcDialect::of));
 		}
 		catch (RuntimeException ex) {
-			this.workers.close();
+			closeConnections();
 			throw ex;
 		}
 	}
@@ -273,8 +298,7 @@ public final class JdbcLockStore implements LockStore {
 	@Override
 	public Subscription subscribe(StoreListener listener) {
 		if (this.channel != null) {
-			// Done first: if no thread can be started for it, the caller subscribes
-			// again.
+			// Done first: if it fails, the caller subscribes again.
 			this.channel.open();
 		}
 		Subscription subscription = this.subscribers.add(listener);
@@ -380,13 +404,28 @@ public final class JdbcLockStore implements LockStore {
 		return this.sleep;
 	}
 
+	/**
+	 * {@inheritDoc}
+	 * @hidden
+	 */
+	@Override
+	@Internal
+	public String describeLoad() {
+		return this.workers.describe();
+	}
+
 	@Override
 	public void close() {
 		if (this.channel != null) {
 			this.channel.close();
 		}
-		this.timer.close();
+		closeConnections();
+	}
+
+	private void closeConnections() {
+		this.stopTimer.run();
 		this.workers.close();
+		this.opener.close();
 	}
 
 	/**

@@ -106,7 +106,7 @@ public record LocationProbe(Location locks, Location application, Outcome outcom
 	}
 
 	private static <T> T use(DataSource source, ConnectionWorkers.Work<T> work) throws SQLException {
-		Session session = Session.open(source, RESPONSE_TIMEOUT);
+		Session session = Session.open(source.getConnection(), RESPONSE_TIMEOUT);
 		try {
 			return work.run(session.connection());
 		}

@@ -15,20 +15,21 @@
  */
 package dev.distributedlock.store.jdbc;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
-import dev.distributedlock.Ticker;
-import dev.distributedlock.internal.concurrent.DaemonThreads;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.jdbc.SessionSource.Opened;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,11 @@ import org.slf4j.LoggerFactory;
  * behind a connection pooler, whose other clients would receive the messages.
  */
 final class PostgresChannel implements AutoCloseable {
+
+	/*-
+	 * The successor of an expired connection listens before its predecessor stops. A message
+	 * may then arrive twice, as it does after a poll.
+	 */
 
 	private static final Logger logger = LoggerFactory.getLogger(PostgresChannel.class);
 
@@ -64,19 +70,28 @@ final class PostgresChannel implements AutoCloseable {
 
 	private final SessionSource sessions;
 
+	private final ConnectionOpener opener;
+
 	private final BooleanSupplier starving;
 
-	private final Ticker ticker;
+	private final Timeline timeline;
 
 	private final Subscribers subscribers;
 
 	private final Runnable interrupted;
 
-	private volatile @Nullable Thread thread;
+	/** The connections that are open, with the futures of their ends. */
+	private final Map<Session, CompletableFuture<Boolean>> connections = new ConcurrentHashMap<>();
 
-	private volatile @Nullable Session session;
+	@GuardedBy("this")
+	private boolean started;
 
-	private volatile boolean alive;
+	/** The listener that is logging in, until it listens, fails or is overdue. */
+	@GuardedBy("this")
+	private @Nullable Listener requested;
+
+	/** The listener that receives the messages. Changed under the monitor. */
+	private volatile @Nullable Listener current;
 
 	private volatile boolean closed;
 
@@ -84,13 +99,11 @@ final class PostgresChannel implements AutoCloseable {
 
 	private volatile CompletableFuture<Boolean> resumption = CompletableFuture.completedFuture(true);
 
-	/** Held by the listening thread while it has a connection. */
-	private final Lock connected = new ReentrantLock();
-
 	/**
 	 * Doubled after each connection that receives nothing. A data source may never supply
 	 * a suitable one, for example if its driver comes from another class loader.
 	 */
+	@GuardedBy("this")
 	private long pause = MIN_PAUSE_NANOS;
 
 	/**
@@ -99,11 +112,12 @@ final class PostgresChannel implements AutoCloseable {
 	 * @param subscribers receive the messages
 	 * @param interrupted runs when messages no longer arrive
 	 */
-	PostgresChannel(SessionSource sessions, BooleanSupplier starving, Ticker ticker, Subscribers subscribers,
-			Runnable interrupted) {
+	PostgresChannel(SessionSource sessions, ConnectionOpener opener, BooleanSupplier starving, Timeline timeline,
+			Subscribers subscribers, Runnable interrupted) {
 		this.sessions = sessions;
+		this.opener = opener;
 		this.starving = starving;
-		this.ticker = ticker;
+		this.timeline = timeline;
 		this.subscribers = subscribers;
 		this.interrupted = interrupted;
 	}
@@ -115,159 +129,87 @@ final class PostgresChannel implements AutoCloseable {
 
 	/** Returns whether messages arrive. */
 	boolean isAlive() {
-		return this.alive;
+		return this.current != null;
 	}
 
 	/** Starts listening, unless it has already started. */
 	synchronized void open() {
-		if (this.thread == null && !this.closed) {
-			// Inherits no thread-locals, or a routing DataSource would choose the
-			// caller's tenant.
-			Thread started = new DaemonThreads("distributed-lock-jdbc-listener").newThread(this::run);
-			started.start();
-			this.thread = started;
+		if (!this.started) {
+			connectAfter(0);
+			this.started = true;
 		}
 	}
 
-	private void run() {
-		while (!this.closed) {
-			// Read first: an attempt that began earlier does not end a resumption.
-			CompletableFuture<Boolean> attempt = this.resumption;
-			this.connected.lock();
-			try {
-				if (!this.suspended) {
-					connect();
-				}
+	private void connectAfter(long nanos) {
+		this.timeline.after(nanos, () -> replace(null));
+	}
+
+	/** Requests a connection, unless the given listener already has a successor. */
+	private void replace(@Nullable Listener former) {
+		Listener next = new Listener();
+		synchronized (this) {
+			if (this.closed || this.suspended || this.requested != null || !Objects.equals(this.current, former)) {
+				return;
 			}
-			// Neither an OutOfMemoryError nor an undeclared checked exception from a
-			// Kotlin data source may end this thread.
-			catch (Throwable ex) {
-				logger.debug("The message channel between instances was interrupted", ex);
+			this.requested = next;
+		}
+		this.opener.open(next);
+	}
+
+	/** Makes a listener the current one, unless it is overdue and was overtaken. */
+	private void begin(Listener listener) {
+		boolean resumed;
+		synchronized (this) {
+			resumed = this.current == null;
+			if (listener.equals(this.requested)) {
+				this.requested = null;
+				this.current = listener;
 			}
-			finally {
-				this.connected.unlock();
-				attempt.complete(true);
+			else if (resumed) {
+				this.current = listener;
 			}
-			if (!this.closed && this.resumption.isDone()) {
-				LockSupport.parkNanos(this, this.pause);
+			this.pause = MIN_PAUSE_NANOS;
+		}
+		if (resumed) {
+			this.subscribers.publish(StoreListener::resumed);
+		}
+	}
+
+	/** Removes a listener that has failed or stopped, and connects again if necessary. */
+	private void end(Listener listener) {
+		listener.resumption.complete(true);
+		boolean received;
+		synchronized (this) {
+			received = listener.equals(this.current);
+			if (received) {
+				this.current = null;
+			}
+			else if (listener.equals(this.requested)) {
+				this.requested = null;
+			}
+			else {
+				return;
+			}
+			if (this.current == null) {
+				connectAfter(this.resumption.isDone() ? this.pause : 0);
 				this.pause = Math.min(2 * this.pause, MAX_PAUSE_NANOS);
 			}
 		}
-		this.resumption.complete(true);
-	}
-
-	private void connect() throws SQLException {
-		try {
-			Opened next = listen();
-			if (next != null) {
-				this.pause = MIN_PAUSE_NANOS;
-			}
-			while (next != null) {
-				next = use(next);
-			}
+		if (received) {
+			this.interrupted.run();
 		}
-		finally {
-			if (this.alive) {
-				this.alive = false;
-				this.interrupted.run();
-			}
-		}
-	}
-
-	/** Opens a connection that listens, or returns {@code null} behind a pooler. */
-	private @Nullable Opened listen() throws SQLException {
-		Opened opened = this.sessions.open();
-		Session own = opened.session();
-		if (own.isPooled()) {
-			logger.warn("A pooler such as PgBouncer is between this instance and PostgreSQL, so notifications do not "
-					+ "arrive: the store polls for grants instead. Set 'distributed-lock.jdbc.notifications' to 'false', "
-					+ "so that none are sent");
-			this.closed = true;
-			opened.close(/* usable= */ true, "notifications do not pass a pooler");
-			return null;
-		}
-		boolean listening = false;
-		try (Statement statement = own.connection().createStatement()) {
-			statement.execute("listen " + this.name);
-			statement.execute("listen " + REVOCATIONS);
-			listening = true;
-			return opened;
-		}
-		finally {
-			if (!listening) {
-				opened.close(/* usable= */ false, "it cannot listen for notifications");
-			}
-		}
-	}
-
-	/** Receives on a connection, closes it, and returns its successor if it has one. */
-	private @Nullable Opened use(Opened opened) throws SQLException {
-		Session own = opened.session();
-		this.session = own;
-		boolean usable = false;
-		try (Successor successor = new Successor(); Statement statement = own.connection().createStatement()) {
-			PGConnection messages = own.connection().unwrap(PGConnection.class);
-			if (!this.alive) {
-				this.alive = true;
-				this.subscribers.publish(StoreListener::resumed);
-			}
-			receive(opened, messages, successor);
-			// The connection may go back to a pool, where nobody would read the messages.
-			statement.execute("unlisten *");
-			publish(messages.getNotifications());
-			usable = true;
-			return successor.take();
-		}
-		finally {
-			this.session = null;
-			opened.close(usable, usable ? reasonToEnd(opened) : "it has failed while listening for notifications");
-		}
-	}
-
-	private String reasonToEnd(Opened opened) {
-		if (this.closed) {
-			return "the store is closed";
-		}
-		return this.suspended ? "the store is asleep or suspended"
-				: this.sessions.expiry(opened).orElse("locks need it more urgently than notifications");
-	}
-
-	private void receive(Opened opened, PGConnection messages, Successor successor) throws SQLException {
-		long heard = this.ticker.nanos();
-		while (!this.closed && !this.suspended && !this.starving.getAsBoolean() && !successor.isListening()) {
-			this.resumption.complete(true);
-			if (this.sessions.isExpired(opened)) {
-				successor.start();
-			}
-			if (publish(messages.getNotifications(POLL_MILLIS))) {
-				heard = this.ticker.nanos();
-			}
-			else if (this.ticker.nanos() - heard > CHECK_NANOS) {
-				if (!opened.session().isAlive()) {
-					throw new SQLException("The connection is broken");
-				}
-				heard = this.ticker.nanos();
-			}
-		}
-	}
-
-	private boolean publish(PGNotification @Nullable [] messages) {
-		if (messages == null) {
-			return false;
-		}
-		for (PGNotification message : messages) {
-			this.subscribers.publish(GrantMessage.read(message.getParameter()));
-		}
-		return messages.length > 0;
 	}
 
 	/** Stops listening, or resumes. */
 	synchronized void setSuspended(boolean suspended) {
 		this.suspended = suspended;
-		if (!suspended && this.thread != null && this.resumption.isDone()) {
-			this.resumption = new CompletableFuture<>();
+		if (suspended) {
+			this.resumption.complete(true);
 		}
-		LockSupport.unpark(this.thread);
+		else if (this.started && this.resumption.isDone()) {
+			this.resumption = new CompletableFuture<>();
+			connectAfter(0);
+		}
 	}
 
 	/** Returns a stage that completes when it listens again, or has failed to. */
@@ -277,10 +219,13 @@ final class PostgresChannel implements AutoCloseable {
 
 	/** Waits briefly until the connection is closed. */
 	void awaitSuspension() {
+		awaitEnd(5L * POLL_MILLIS);
+	}
+
+	private void awaitEnd(long millis) {
 		try {
-			if (this.connected.tryLock(5L * POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-				this.connected.unlock();
-			}
+			this.timeline.await(CompletableFuture.allOf(this.connections.values().toArray(CompletableFuture<?>[]::new)),
+					TimeUnit.MILLISECONDS.toNanos(millis));
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -290,75 +235,120 @@ final class PostgresChannel implements AutoCloseable {
 	@Override
 	public void close() {
 		this.closed = true;
-		Thread running = this.thread;
-		if (running == null) {
-			return;
-		}
-		LockSupport.unpark(running);
-		try {
-			// It returns its connection cleanly, unless the database hangs.
-			running.join(2 * POLL_MILLIS);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
-		Session own = this.session;
-		if (own != null) {
-			own.close(/* usable= */ false);
-		}
+		this.resumption.complete(true);
+		// It returns its connection cleanly, unless the database hangs.
+		awaitEnd(2L * POLL_MILLIS);
+		this.connections.keySet().forEach((session) -> session.close(/* usable= */ false));
 	}
 
-	/**
-	 * The connection that replaces an expired one. It is opened on another thread,
-	 * because that may take long, and listens before its predecessor stops. A message may
-	 * then arrive twice, as it does after a poll.
-	 */
-	private final class Successor implements AutoCloseable {
+	/** Listens on one connection, from its login to its end. */
+	private final class Listener implements ConnectionOpener.Recipient {
 
-		private CompletableFuture<@Nullable Opened> opened = CompletableFuture.completedFuture(null);
+		/** A listener that was requested earlier does not end a resumption by failing. */
+		private final CompletableFuture<Boolean> resumption = PostgresChannel.this.resumption;
 
-		private long notBefore = PostgresChannel.this.ticker.nanos();
-
-		private void start() {
-			long now = PostgresChannel.this.ticker.nanos();
-			if (this.opened.isDone() && !isListening() && now - this.notBefore >= 0) {
-				this.notBefore = now + SessionSource.RETRY_NANOS;
-				CompletableFuture<@Nullable Opened> next = new CompletableFuture<>();
-				new DaemonThreads("distributed-lock-jdbc-listener").newThread(() -> open(next)).start();
-				this.opened = next;
-			}
-		}
-
-		private void open(CompletableFuture<@Nullable Opened> next) {
-			try {
-				next.complete(listen());
-			}
-			// Kotlin code can throw undeclared checked exceptions.
-			catch (Throwable ex) {
-				next.complete(null);
-				logger.debug("The connection of the message channel could not be replaced", ex);
-			}
-		}
-
-		private boolean isListening() {
-			return this.opened.getNow(null) != null;
-		}
-
-		private @Nullable Opened take() {
-			Opened next = this.opened.getNow(null);
-			if (next != null) {
-				this.opened = CompletableFuture.completedFuture(null);
-			}
-			return next;
+		@Override
+		public void failed(Throwable failure) {
+			end(this);
 		}
 
 		@Override
-		public void close() {
-			Object ignored = this.opened.thenAccept((unused) -> {
-				if (unused != null) {
-					unused.close(/* usable= */ false, "it is no longer needed");
+		public void use(Opened opened) {
+			Thread.currentThread().setName("distributed-lock-jdbc-listener");
+			CompletableFuture<Boolean> ended = new CompletableFuture<>();
+			PostgresChannel.this.connections.put(opened.session(), ended);
+			boolean usable = false;
+			try {
+				try {
+					listen(opened);
+					usable = true;
 				}
-			});
+				finally {
+					// Before the close, which may hang.
+					end(this);
+				}
+			}
+			// Kotlin code can throw undeclared checked exceptions.
+			catch (Throwable ex) {
+				logger.debug("The message channel between instances was interrupted", ex);
+			}
+			finally {
+				PostgresChannel.this.connections.remove(opened.session());
+				opened.close(usable, usable ? reasonToEnd(opened) : "it has failed while listening for notifications");
+				ended.complete(true);
+			}
+		}
+
+		private void listen(Opened opened) throws SQLException {
+			if (opened.session().isPooled()) {
+				logger.warn("A pooler such as PgBouncer is between this instance and PostgreSQL, so notifications do "
+						+ "not arrive: the store polls for grants instead. Set 'distributed-lock.jdbc.notifications' "
+						+ "to 'false', so that none are sent");
+				PostgresChannel.this.closed = true;
+				PostgresChannel.this.resumption.complete(true);
+				return;
+			}
+			Connection connection = opened.session().connection();
+			try (Statement statement = connection.createStatement()) {
+				statement.execute("listen " + PostgresChannel.this.name);
+				statement.execute("listen " + REVOCATIONS);
+				PGConnection messages = connection.unwrap(PGConnection.class);
+				begin(this);
+				receive(opened, messages);
+				// The connection may go back to a pool, where nobody would read the
+				// messages.
+				statement.execute("unlisten *");
+				publish(messages.getNotifications());
+			}
+		}
+
+		private void receive(Opened opened, PGConnection messages) throws SQLException {
+			Timeline timeline = PostgresChannel.this.timeline;
+			long heard = timeline.nanos();
+			long replaceAt = heard;
+			while (isNeeded()) {
+				PostgresChannel.this.resumption.complete(true);
+				if (PostgresChannel.this.sessions.isExpired(opened) && timeline.nanos() - replaceAt >= 0) {
+					replaceAt = timeline.nanos() + SessionSource.RETRY_NANOS;
+					replace(this);
+				}
+				if (publish(messages.getNotifications(POLL_MILLIS))) {
+					heard = timeline.nanos();
+				}
+				else if (timeline.nanos() - heard > CHECK_NANOS) {
+					if (!opened.session().isAlive()) {
+						throw new SQLException("The connection is broken");
+					}
+					heard = timeline.nanos();
+				}
+			}
+		}
+
+		private boolean isNeeded() {
+			return equals(PostgresChannel.this.current) && !PostgresChannel.this.closed
+					&& !PostgresChannel.this.suspended && !PostgresChannel.this.starving.getAsBoolean();
+		}
+
+		private boolean publish(PGNotification @Nullable [] messages) {
+			if (messages == null) {
+				return false;
+			}
+			for (PGNotification message : messages) {
+				PostgresChannel.this.subscribers.publish(GrantMessage.read(message.getParameter()));
+			}
+			return messages.length > 0;
+		}
+
+		private String reasonToEnd(Opened opened) {
+			if (opened.session().isPooled()) {
+				return "notifications do not pass a pooler";
+			}
+			if (PostgresChannel.this.closed) {
+				return "the store is closed";
+			}
+			return PostgresChannel.this.suspended ? "the store is asleep or suspended"
+					: PostgresChannel.this.sessions.expiry(opened)
+						.orElse("locks need it more urgently, or another one is listening");
 		}
 
 	}

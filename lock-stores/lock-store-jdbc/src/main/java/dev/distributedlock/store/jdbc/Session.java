@@ -21,8 +21,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 
-import javax.sql.DataSource;
-
 /**
  * A connection while the store uses it. It is in auto-commit mode, because no store
  * statement is part of a transaction, and has a network timeout.
@@ -59,9 +57,8 @@ final class Session {
 		this.prepareThreshold = this.pooled ? PostgresPooler.prepareAfter(connection, 0) : 0;
 	}
 
-	/** Opens a connection with the given network timeout. */
-	static Session open(DataSource dataSource, Duration limit) throws SQLException {
-		Connection connection = dataSource.getConnection();
+	/** Prepares a new connection with the given network timeout, or closes it. */
+	static Session open(Connection connection, Duration limit) throws SQLException {
 		boolean ready = false;
 		try {
 			Duration before = limitOf(connection);
@@ -159,10 +156,11 @@ final class Session {
 				if (this.pooled) {
 					PostgresPooler.prepareAfter(this.connection, this.prepareThreshold);
 				}
-				limit(this.connection, this.responseTimeout);
 				if (!this.autoCommit) {
 					this.connection.setAutoCommit(false);
 				}
+				// Done last, because the other calls may send commands.
+				limit(this.connection, this.responseTimeout);
 			}
 			else {
 				this.connection.abort(Runnable::run);

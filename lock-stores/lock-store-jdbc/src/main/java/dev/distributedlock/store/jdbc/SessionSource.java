@@ -15,26 +15,23 @@
  */
 package dev.distributedlock.store.jdbc;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 
 import javax.sql.DataSource;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.distributedlock.Ticker;
-import dev.distributedlock.internal.concurrent.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens the store's connections, and decides when they are replaced, so that locks follow
- * the application to another server or user. Thread-safe.
+ * Logs in with the current settings of the data source, and decides when connections are
+ * replaced, so that locks follow the application to another server or user. Thread-safe.
  */
 final class SessionSource {
 
@@ -85,6 +82,10 @@ final class SessionSource {
 	@GuardedBy("this")
 	private String address = "";
 
+	/** The number of the login that has used that address. */
+	@GuardedBy("this")
+	private long lastTried;
+
 	@GuardedBy("this")
 	private long movedAt;
 
@@ -100,10 +101,16 @@ final class SessionSource {
 		this.movedAt = ticker.nanos() - LIFETIME.toNanos();
 	}
 
-	Opened open() throws SQLException {
+	/**
+	 * Opens a connection.
+	 * @param timeout the timeout for each response during the login, if the data source
+	 * accepts one
+	 */
+	Opened open(Duration timeout) throws SQLException {
 		boolean succeeded = false;
 		try {
-			Opened opened = open(this.dataSource);
+			Opened opened = open(() -> (this.dataSource instanceof ChangingSettings own) ? own.getConnection(timeout)
+					: this.dataSource.getConnection());
 			succeeded = true;
 			return opened;
 		}
@@ -130,59 +137,25 @@ final class SessionSource {
 		return this.dataSource instanceof ChangingSettings own && own.isPoolEmpty();
 	}
 
-	void expectWakeUp() {
-		if (this.dataSource instanceof ChangingSettings own) {
-			own.expectWakeUp();
-		}
+	/** Returns the application's pool, if the store may borrow from it. */
+	Optional<DataSource> pool() {
+		return (this.dataSource instanceof ChangingSettings own) ? own.pool() : Optional.empty();
 	}
 
-	/**
-	 * Opens a connection, or borrows one if the database has reached its limit.
-	 * @param needed whether locks need it, because the store has no other connection
-	 */
-	Opened openOrBorrow(BooleanSupplier needed) throws SQLException {
-		try {
-			return open();
+	/** Takes a connection from the pool, because the database has reached its limit. */
+	Opened borrow(DataSource pool) throws SQLException {
+		Opened borrowed = open(pool::getConnection);
+		if (!this.hasBorrowed.getAndSet(true)) {
+			logger.warn(
+					"The database has no connection left for the lock store, which borrows one from the "
+							+ "application's pool while that lasts. Next step: {}",
+					SqlProblem.NO_CONNECTION.nextStep());
 		}
-		catch (SQLException ex) {
-			if (SqlProblem.of(ex) != SqlProblem.NO_CONNECTION || !needed.getAsBoolean()
-					|| !(this.dataSource instanceof ChangingSettings own)) {
-				throw ex;
-			}
-			Opened borrowed = own.pool().flatMap(this::borrow).orElseThrow(() -> ex);
-			if (!this.hasBorrowed.getAndSet(true)) {
-				logger.warn(
-						"The database has no connection left for the lock store, which borrows one from the "
-								+ "application's pool while that lasts. Next step: {}",
-						SqlProblem.NO_CONNECTION.nextStep());
-			}
-			return borrowed;
-		}
-	}
-
-	/**
-	 * Uses another thread, because an exhausted pool may block its callers indefinitely.
-	 */
-	private Optional<Opened> borrow(DataSource pool) {
-		CompletableFuture<Optional<Opened>> result = new CompletableFuture<>();
-		Thread thread = new DaemonThreads("distributed-lock-jdbc").newThread(() -> {
-			try {
-				Opened opened = open(pool);
-				if (!result.complete(Optional.of(opened))) {
-					opened.close(/* usable= */ true, "it is no longer needed");
-				}
-			}
-			catch (SQLException | RuntimeException ex) {
-				result.complete(Optional.empty());
-			}
-		});
-		thread.start();
-		Optional<Opened> borrowed = result.completeOnTimeout(Optional.empty(), 1, TimeUnit.SECONDS).join();
-		thread.interrupt();
 		return borrowed;
 	}
 
-	private Opened open(DataSource source) throws SQLException {
+	private Opened open(Connector connector) throws SQLException {
+		long number = this.numbers.incrementAndGet();
 		Object used = readSettings();
 		String address = (this.dataSource instanceof ChangingSettings changing) ? changing.address() : "";
 		long now = this.ticker.nanos();
@@ -190,10 +163,10 @@ final class SessionSource {
 		Session session = null;
 		Opened opened = null;
 		try {
-			session = Session.open(source, this.responseTimeout);
-			opened = new Opened(this.numbers.incrementAndGet(), session, now, used, reached(session.server(), before));
-			logger.debug("Opened connection {} {}", opened.number(),
-					(source instanceof ChangingSettings) ? "to " + address : "from the data source");
+			session = Session.open(connector.connect(), this.responseTimeout);
+			opened = new Opened(number, session, now, used, reached(session.server(), before));
+			logger.debug("Opened connection {} {}", number,
+					address.isEmpty() ? "from the data source" : "to " + address);
 			return opened;
 		}
 		catch (SQLException ex) {
@@ -202,18 +175,22 @@ final class SessionSource {
 			throw ex;
 		}
 		finally {
-			tried(address, opened != null);
+			tried(number, address, opened != null);
 			if (opened == null && session != null) {
 				session.close(/* usable= */ false);
 			}
 		}
 	}
 
-	private synchronized void tried(String address, boolean connected) {
-		if (!connected && !address.equals(this.address)) {
-			this.generation = this.generation + 1;
+	private synchronized void tried(long number, String address, boolean connected) {
+		// A login that was overtaken may have used a former address.
+		if (number > this.lastTried) {
+			if (!connected && !address.equals(this.address)) {
+				this.generation = this.generation + 1;
+			}
+			this.address = address;
+			this.lastTried = number;
 		}
-		this.address = address;
 	}
 
 	private Object readSettings() {
@@ -228,12 +205,13 @@ final class SessionSource {
 	 */
 	private synchronized int reached(String server, int before) {
 		long now = this.ticker.nanos();
+		if (before != this.generation) {
+			// This login was overtaken, and may have reached a server that the store has
+			// left.
+			return before;
+		}
 		if (this.server.isEmpty() || server.isEmpty() || server.equals(this.server)) {
 			this.server = this.server.isEmpty() ? server : this.server;
-			return this.generation;
-		}
-		if (before != this.generation) {
-			// A slow connection to the old server was overtaken by one to the new server.
 			return before;
 		}
 		// At most once in a lifetime: behind the load balancer of a distributed database,
@@ -280,6 +258,13 @@ final class SessionSource {
 	/** Returns whether a connection must not be used for locks any more. */
 	boolean isObsolete(Opened opened) {
 		return opened.generation() != this.generation;
+	}
+
+	@FunctionalInterface
+	private interface Connector {
+
+		Connection connect() throws SQLException;
+
 	}
 
 	/** A connection, and when and how it was opened. */

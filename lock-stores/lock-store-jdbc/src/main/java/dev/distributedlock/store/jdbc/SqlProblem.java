@@ -205,12 +205,15 @@ enum SqlProblem {
 	 * Creates the exception for a failed call.
 	 * @param failure the exception thrown by the driver or the data source
 	 * @param table the lock table
+	 * @param load the state of the store's connections, which may explain a timeout
 	 * @return the exception
 	 */
-	static LockStoreException exception(Throwable failure, String table) {
+	static LockStoreException exception(Throwable failure, String table, String load) {
 		SqlProblem problem = of(failure);
-		return new LockStoreException("The database could not serve locks from the table '" + table + "': "
-				+ text(failure) + ". Next step: " + problem.nextStep, failure, problem.isTemporary());
+		return new LockStoreException(
+				"The database could not serve locks from the table '" + table + "': " + text(failure)
+						+ ((problem == PASSING) ? " (" + load + ")" : "") + ". Next step: " + problem.nextStep,
+				failure, problem.isTemporary());
 	}
 
 	/** Returns what the database or the driver reports, in one line. */

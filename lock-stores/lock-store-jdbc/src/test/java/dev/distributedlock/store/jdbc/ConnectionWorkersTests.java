@@ -73,13 +73,14 @@ class ConnectionWorkersTests {
 
 	private volatile boolean away;
 
-	private final ConnectionWorkers workers = new ConnectionWorkers(
-			new SessionSource(dataSource(), Duration.ofSeconds(10), this.now::get), MOST, "locks", this.now::get);
+	private final Workers parts = new Workers(dataSource(), MOST, this.now::get);
+
+	private final ConnectionWorkers workers = this.parts.workers;
 
 	@AfterEach
 	void close() {
 		this.awake.countDown();
-		this.workers.close();
+		this.parts.close();
 		Awaitility.await("all connections are closed").until(() -> this.open.get() == 0);
 	}
 
@@ -323,7 +324,7 @@ class ConnectionWorkersTests {
 	void closedStoreDoesNotWaitForAConnection() {
 		this.asleepAfter = 0;
 		CompletableFuture<Boolean> waiting = call(Urgency.RELEASE);
-		this.workers.close();
+		this.parts.close();
 		assertThat(waiting).isCompletedExceptionally();
 		LibraryThreads.assertNone("distributed-lock-jdbc");
 	}

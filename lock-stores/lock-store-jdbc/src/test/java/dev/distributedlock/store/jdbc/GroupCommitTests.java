@@ -61,11 +61,11 @@ class GroupCommitTests {
 			}
 
 		};
-		try (ConnectionWorkers workers = new ConnectionWorkers(new SessionSource(slow, TIMEOUT, this.now::get), 1,
-				table, this.now::get)) {
+		try (Workers parts = new Workers(slow, 1, this.now::get)) {
+			ConnectionWorkers workers = parts.workers;
 			LockTable lockTable = new LockTable(JdbcDialect.H2, table, TIMEOUT);
 			LockRows rows = new LockRows(lockTable, LockTable.NOWHERE);
-			GroupCommit attempts = new GroupCommit(rows, new BatchRows(lockTable, rows), workers,
+			GroupCommit attempts = new GroupCommit(parts.queues, rows, new BatchRows(lockTable, rows), workers,
 					new LockTableCheck(lockTable, table));
 			CompletableFuture<AcquireResult> first = deadline().applyTo(() -> acquire(attempts, "first"));
 			CompletableFuture<Boolean> other = deadline().applyTo(

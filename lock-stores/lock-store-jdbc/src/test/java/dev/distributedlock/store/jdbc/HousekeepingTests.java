@@ -60,10 +60,9 @@ class HousekeepingTests {
 			statement.execute("insert into locks(id,lock_name,version,first_token,last_token,held_since,held_until)"
 					+ " select lpad(x,64,'0'),'orders:'||x,1,1," + usedAt + ",0," + usedAt
 					+ " from system_range(1,10000)");
-			try (ConnectionWorkers workers = new ConnectionWorkers(new SessionSource(database, TIMEOUT, this.time), 1,
-					"locks", this.time)) {
-				start(workers);
-				this.time.advance(within, workers);
+			try (Workers parts = new Workers(database, 1, this.time)) {
+				start(parts.workers);
+				this.time.advance(within, parts.workers);
 			}
 			try (ResultSet left = statement.executeQuery("select count(*) from locks")) {
 				left.next();
@@ -85,10 +84,9 @@ class HousekeepingTests {
 			statement.execute("create user shop password ''");
 			statement.execute("grant select, insert, update on locks to shop");
 			database.setUser("shop");
-			try (ConnectionWorkers workers = new ConnectionWorkers(new SessionSource(database, TIMEOUT, this.time), 1,
-					"locks", this.time)) {
-				start(workers);
-				this.time.advance(Duration.ofMinutes(30), workers);
+			try (Workers parts = new Workers(database, 1, this.time)) {
+				start(parts.workers);
+				this.time.advance(Duration.ofMinutes(30), parts.workers);
 			}
 		}
 		assertThat(output).containsOnlyOnce("Rows of unused locks cannot be deleted");

@@ -254,7 +254,8 @@ class IdleSleepIntegrationTests {
 		}
 
 		@Override
-		public void expectWakeUp() {
+		public Connection getConnection(Duration timeout) throws SQLException {
+			return getConnection();
 		}
 
 	}

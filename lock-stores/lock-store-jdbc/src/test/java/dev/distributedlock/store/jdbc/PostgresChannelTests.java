@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -33,9 +34,11 @@ import javax.sql.DataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.Ticker;
+import dev.distributedlock.internal.concurrent.TimerThread;
 import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -48,7 +51,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @Tag("merge")
 class PostgresChannelTests {
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(10);
+	private final List<Workers> parts = new ArrayList<>();
 
 	private final AtomicInteger opened = new AtomicInteger();
 
@@ -81,10 +84,16 @@ class PostgresChannelTests {
 
 		};
 		Ticker ticker = () -> Ticker.system().nanos() + this.skipped.get();
-		return new PostgresChannel(new SessionSource(counted, TIMEOUT, ticker), this.starving::get, ticker, subscribers,
-				() -> {
-					throw new OutOfMemoryError("planned by test");
-				});
+		Workers parts = new Workers(counted, 1, ticker);
+		this.parts.add(parts);
+		return new PostgresChannel(parts.sessions, parts.opener, this.starving::get, parts.timer, subscribers, () -> {
+			throw new OutOfMemoryError("planned by test");
+		});
+	}
+
+	@AfterEach
+	void close() {
+		this.parts.forEach(Workers::close);
 	}
 
 	private static StoreListener counting(AtomicInteger calls) {
@@ -166,10 +175,32 @@ class PostgresChannelTests {
 		}
 	}
 
+	@Test
+	void channelListensOnceThreadsCanBeStartedAgain() {
+		JdbcLockStoreOptions options = JdbcLockStoreOptions.builder().dialect("postgresql").build();
+		AtomicInteger starts = new AtomicInteger();
+		ThreadFactory threads = (task) -> {
+			if (starts.incrementAndGet() < 3) {
+				throw new OutOfMemoryError("unable to create native thread (planned by test)");
+			}
+			return new Thread(task);
+		};
+		TimerThread timer = new TimerThread("distributed-lock-jdbc-timer");
+		try (HikariDataSource pool = Database.POSTGRESQL.pool(2);
+				JdbcLockStore store = new JdbcLockStore(pool, options, timer, timer::close, threads)) {
+			store.subscribe(counting(this.resumed));
+			awaitMoreThan(0, this.resumed);
+		}
+	}
+
 	/** The engine then subscribes again, and must receive each message once. */
 	@Test
 	void subscriptionThatFailsForLackOfThreadsLeavesNoListener() {
-		JdbcLockStoreOptions options = JdbcLockStoreOptions.builder().dialect("postgresql").build();
+		// Without a purge, the timer has no thread yet.
+		JdbcLockStoreOptions options = JdbcLockStoreOptions.builder()
+			.dialect("postgresql")
+			.purgeAfter(Duration.ZERO)
+			.build();
 		AtomicInteger left = new AtomicInteger();
 		try (HikariDataSource pool = Database.POSTGRESQL.pool(2);
 				JdbcLockStore store = new JdbcLockStore(pool, options)) {

@@ -60,7 +60,7 @@ class SqlProblemTests {
 	void reasonBehindAPoolThatHasNoConnectionCounts() {
 		SQLException refused = new SQLInvalidAuthorizationSpecException("password authentication failed", "28P01");
 		SQLException failure = new SQLTransientConnectionException("Connection is not available", refused);
-		LockStoreException told = SqlProblem.exception(failure, "locks");
+		LockStoreException told = SqlProblem.exception(failure, "locks", "idle");
 		assertThat(SqlProblem.of(told)).isEqualTo(SqlProblem.NO_LOGIN);
 		assertThat(told.isRetryable()).isFalse();
 		assertThat(told).hasMessageContaining("'locks'").hasMessageContaining("password authentication failed");
@@ -68,10 +68,12 @@ class SqlProblemTests {
 
 	@Test
 	void onlyTransientFailuresAreRetryable() {
-		assertThat(SqlProblem.exception(new SQLException("gone", "08006"), "locks").isRetryable()).isTrue();
-		assertThat(SqlProblem.exception(new SQLException("read-only", "25006"), "locks").isRetryable()).isTrue();
-		assertThat(SqlProblem.exception(new SQLException("no table", "42P01"), "locks").isRetryable()).isFalse();
-		assertThat(SqlProblem.exception(new IllegalStateException("bug"), "locks").isRetryable()).isFalse();
+		assertThat(SqlProblem.exception(new SQLException("gone", "08006"), "locks", "idle").isRetryable()).isTrue();
+		assertThat(SqlProblem.exception(new SQLException("read-only", "25006"), "locks", "idle").isRetryable())
+			.isTrue();
+		assertThat(SqlProblem.exception(new SQLException("no table", "42P01"), "locks", "idle").isRetryable())
+			.isFalse();
+		assertThat(SqlProblem.exception(new IllegalStateException("bug"), "locks", "idle").isRetryable()).isFalse();
 	}
 
 }

@@ -22,12 +22,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -218,15 +216,12 @@ final class LockDataSource {
 		/** Returns a value that changes with the address or the credentials. */
 		Object settings();
 
-		Connection open(Properties limits) throws SQLException;
+		Connection open(Duration timeout) throws SQLException;
 
 	}
 
 	/** Opens connections with the current settings, and with a timeout. */
 	private static final class Own extends AbstractDataSource implements ChangingSettings {
-
-		/** Otherwise, a host that is down could block the store for minutes. */
-		private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
 		private final Supplier<Optional<Opener>> lookup;
 
@@ -235,13 +230,9 @@ final class LockDataSource {
 		/** Absent if the store never sleeps. */
 		private final @Nullable BooleanSupplier poolEmpty;
 
-		private final AtomicBoolean waking = new AtomicBoolean();
-
 		private volatile Opener opener;
 
 		private volatile Object settings = "";
-
-		private volatile boolean awake;
 
 		Own(Opener opener, Supplier<Optional<Opener>> lookup, @Nullable DataSource application,
 				@Nullable BooleanSupplier poolEmpty) {
@@ -286,49 +277,18 @@ final class LockDataSource {
 		}
 
 		@Override
-		public void expectWakeUp() {
-			this.waking.set(true);
+		public Connection getConnection(Duration timeout) throws SQLException {
+			return this.opener.open(timeout);
 		}
 
 		@Override
 		public Connection getConnection() throws SQLException {
-			boolean first = this.waking.getAndSet(false) || !this.awake;
-			Opener current = this.opener;
-			Connection connection = current.open(limits(current, first ? FIRST_RESPONSE_TIMEOUT : RESPONSE_TIMEOUT));
-			this.awake = true;
-			return connection;
+			return getConnection(FIRST_RESPONSE_TIMEOUT);
 		}
 
 		@Override
 		public Connection getConnection(String username, String password) throws SQLException {
 			return getConnection();
-		}
-
-		/** The JDBC login timeout would apply to all drivers in the JVM. */
-		private static Properties limits(Opener opener, Duration response) {
-			String url = Objects.requireNonNullElse(opener.url(), "");
-			String seconds = Long.toString(response.toSeconds());
-			String millis = Long.toString(response.toMillis());
-			Map<String, String> limits = switch (DatabaseDriver.fromJdbcUrl(url)) {
-				case POSTGRESQL -> Map.of("connectTimeout", Long.toString(RESPONSE_TIMEOUT.toSeconds()),
-						"socketTimeout", seconds, "sslResponseTimeout", millis);
-				// Without its cache, this driver spends most of its time parsing
-				// statements.
-				case MYSQL -> Map.of("connectTimeout", millis, "socketTimeout", millis, "cachePrepStmts", "true",
-						"prepStmtCacheSqlLimit", "2048");
-				case MARIADB -> Map.of("connectTimeout", millis, "socketTimeout", millis);
-				case SQLSERVER -> Map.of("loginTimeout", seconds);
-				case ORACLE -> Map.of("oracle.net.CONNECT_TIMEOUT", millis, "oracle.jdbc.ReadTimeout", millis);
-				default -> Map.of();
-			};
-			Properties properties = new Properties();
-			limits.forEach((name, limit) -> {
-				// Some drivers prefer these properties to those of the URL.
-				if (!url.contains(name)) {
-					properties.setProperty(name, limit);
-				}
-			});
-			return properties;
 		}
 
 	}
@@ -341,12 +301,13 @@ final class LockDataSource {
 		}
 
 		@Override
-		public Connection open(Properties limits) throws SQLException {
+		public Connection open(Duration timeout) throws SQLException {
 			Driver driver = driver();
 			if (!driver.acceptsURL(this.url)) {
 				throw new SQLException("No suitable driver");
 			}
-			SimpleDriverDataSource source = new SimpleDriverDataSource(driver, this.url, limits);
+			SimpleDriverDataSource source = new SimpleDriverDataSource(driver, this.url,
+					DriverTimeouts.forUrl(this.url, timeout));
 			source.setUsername(this.username);
 			source.setPassword(this.password);
 			return source.getConnection();
@@ -396,14 +357,15 @@ final class LockDataSource {
 		}
 
 		@Override
-		public Connection open(Properties limits) throws SQLException {
+		public Connection open(Duration timeout) throws SQLException {
 			SimpleDriverDataSource source = derive();
+			Properties properties = DriverTimeouts.forUrl(source.getUrl(), timeout);
 			if (this.target instanceof AbstractDriverBasedDataSource original) {
 				source.setCatalog(original.getCatalog());
 				source.setSchema(original.getSchema());
-				limits.putAll(Objects.requireNonNullElseGet(original.getConnectionProperties(), Properties::new));
+				properties.putAll(Objects.requireNonNullElseGet(original.getConnectionProperties(), Properties::new));
 			}
-			source.setConnectionProperties(limits);
+			source.setConnectionProperties(properties);
 			return source.getConnection();
 		}
 
@@ -456,10 +418,10 @@ final class LockDataSource {
 		}
 
 		@Override
-		public Connection open(Properties limits) throws SQLException {
+		public Connection open(Duration timeout) throws SQLException {
 			Credentials user = (CREDENTIALS_PROVIDERS && this.pool.getCredentialsProvider() != null)
 					? this.pool.getCredentialsProvider().getCredentials() : this.pool.getCredentials();
-			DataSource source = source(limits);
+			DataSource source = source(timeout);
 			Connection connection = (user.getUsername() != null)
 					? source.getConnection(user.getUsername(), user.getPassword()) : source.getConnection();
 			try (Statement statement = connection.createStatement()) {
@@ -480,21 +442,22 @@ final class LockDataSource {
 			}
 		}
 
-		private DataSource source(Properties limits) {
+		private DataSource source(Duration timeout) throws SQLException {
 			if (this.pool.getDataSource() != null) {
 				return this.pool.getDataSource();
 			}
-			Properties properties = new Properties();
-			properties.putAll(limits);
-			properties.putAll(this.pool.getDataSourceProperties());
+			Properties configured = this.pool.getDataSourceProperties();
 			if (this.pool.getDataSourceClassName() == null) {
-				return new DriverDataSource(this.pool.getJdbcUrl(), this.pool.getDriverClassName(), properties, null,
-						null);
+				Properties properties = DriverTimeouts.forUrl(url(), timeout);
+				properties.putAll(configured);
+				return new DriverDataSource(url(), this.pool.getDriverClassName(), properties, null, null);
 			}
-			BeanWrapperImpl source = new BeanWrapperImpl(
-					ClassUtils.resolveClassName(this.pool.getDataSourceClassName(), null));
-			source.setPropertyValues(this.pool.getDataSourceProperties());
-			return (DataSource) source.getWrappedInstance();
+			DataSource source = (DataSource) BeanUtils
+				.instantiateClass(ClassUtils.resolveClassName(this.pool.getDataSourceClassName(), null));
+			// The standard timeout limits the whole login, and not each of its responses.
+			DriverTimeouts.applyTo(source, FIRST_RESPONSE_TIMEOUT, configured);
+			new BeanWrapperImpl(source).setPropertyValues(configured);
+			return source;
 		}
 
 	}

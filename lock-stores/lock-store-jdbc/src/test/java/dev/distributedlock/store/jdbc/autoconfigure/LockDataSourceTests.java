@@ -19,6 +19,7 @@ import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
@@ -62,30 +63,16 @@ class LockDataSourceTests {
 		return LockDataSource.of(application, connections, POOLS);
 	}
 
-	/** A database may have to wake up, but one that is down must not block the store. */
-	private static void assertOnlyTheFirstConnectionMayTakeLong(DataSource application) throws SQLException {
-		DataSource locks = locks(application, Connections.OWN).source();
-		for (String seconds : List.of("30", "5")) {
-			locks.getConnection().close();
+	private static void assertDriverGetsTheTimeout(DataSource application) throws SQLException {
+		ChangingSettings locks = (ChangingSettings) locks(application, Connections.OWN).source();
+		for (int seconds : List.of(30, 5)) {
+			locks.getConnection(Duration.ofSeconds(seconds)).close();
 			assertThat(opened).last().satisfies((properties) -> {
 				assertThat(properties).containsEntry("user", "shop").containsEntry("connectTimeout", "5");
-				assertThat(properties).containsEntry("socketTimeout", seconds);
+				assertThat(properties).containsEntry("socketTimeout", Integer.toString(seconds))
+					.containsEntry("sslResponseTimeout", seconds + "000");
 			});
 		}
-	}
-
-	@Test
-	void onlyTheFirstConnectionAfterASleepMayTakeLong() throws SQLException {
-		DataSource locks = locks(
-				new SimpleDriverDataSource(new RecordingDriver(), "jdbc:postgresql://db/shop", "shop", ""),
-				Connections.OWN)
-			.source();
-		locks.getConnection().close();
-		((ChangingSettings) locks).expectWakeUp();
-		locks.getConnection().close();
-		locks.getConnection().close();
-		assertThat(opened).extracting((properties) -> properties.getProperty("sslResponseTimeout"))
-			.containsExactly("30000", "30000", "5000");
 	}
 
 	@Test
@@ -151,13 +138,13 @@ class LockDataSourceTests {
 			application.setDriverClassName(RecordingDriver.class.getName());
 			application.setJdbcUrl("jdbc:postgresql://db/shop");
 			application.setUsername("shop");
-			assertOnlyTheFirstConnectionMayTakeLong(application);
+			assertDriverGetsTheTimeout(application);
 		}
 	}
 
 	@Test
 	void connectionsLikeThoseOfAnotherDataSourceHaveTimeouts() throws SQLException {
-		assertOnlyTheFirstConnectionMayTakeLong(
+		assertDriverGetsTheTimeout(
 				new SimpleDriverDataSource(new RecordingDriver(), "jdbc:postgresql://db/shop", "shop", ""));
 	}
 
