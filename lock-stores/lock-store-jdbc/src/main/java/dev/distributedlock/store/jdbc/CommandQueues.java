@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
+import dev.distributedlock.store.jdbc.LockCommand.Attempt;
 
 /**
  * The commands that wait for a worker: a shared queue for each urgency, and a lane for
@@ -92,9 +93,18 @@ final class CommandQueues {
 		if (lane == null || lane.occupied) {
 			return List.of();
 		}
-		List<LockCommand<?>> commands = lane.waiting.remove(urgency);
-		lane.occupied = commands != null;
-		return (commands != null) ? commands : List.of();
+		List<LockCommand<?>> commands = new ArrayList<>(1);
+		// The releases of many holders never end, and would always overtake the attempts.
+		boolean all = lane.waiting.getOrDefault(Urgency.ATTEMPT, List.of()).stream().anyMatch(CommandQueues::isShared);
+		for (Urgency taken : all ? List.of(Urgency.values()) : List.of(urgency)) {
+			commands.addAll(Objects.requireNonNullElse(lane.waiting.remove(taken), List.of()));
+		}
+		lane.occupied = !commands.isEmpty();
+		return commands;
+	}
+
+	private static boolean isShared(LockCommand<?> command) {
+		return command instanceof Attempt attempt && attempt.command.maxHolders() > 1;
 	}
 
 	/** Occupies a new lane, and returns {@code false} if the lock already has one. */

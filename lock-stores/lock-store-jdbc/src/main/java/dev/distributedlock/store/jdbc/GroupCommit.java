@@ -184,7 +184,7 @@ final class GroupCommit {
 		@Override
 		public Boolean run(Connection connection) throws SQLException {
 			this.rejected = false;
-			if (!commands().isEmpty() && commands().get(0).urgency == Urgency.ATTEMPT) {
+			if (commands().stream().anyMatch((command) -> command.urgency == Urgency.ATTEMPT)) {
 				GroupCommit.this.check.beforeGrant(connection);
 			}
 			List<List<LockCommand<?>>> locks = byLock(commands().stream().filter(LockCommand::isPending).toList());

@@ -48,6 +48,7 @@ import dev.distributedlock.store.jdbc.LockTable.Message;
 import dev.distributedlock.store.jdbc.LockTable.Reading;
 import dev.distributedlock.store.jdbc.MySqlQueue.Passed;
 import dev.distributedlock.store.jdbc.PostgresQueue.Outcome;
+import dev.distributedlock.store.jdbc.RowTurns.Turn;
 import dev.distributedlock.store.state.LockRecord;
 import dev.distributedlock.store.state.RecordHolder;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +57,8 @@ import org.jspecify.annotations.Nullable;
  * Executes the commands for one lock on a connection. A single statement handles
  * exclusive locks without waiters. Otherwise {@link LockRecord} decides, and its decision
  * is written if the row has not changed meanwhile. {@link PostgresQueue} and
- * {@link MySqlQueue} avoid most of these conflicts.
+ * {@link MySqlQueue} avoid most of these conflicts for exclusive locks, and
+ * {@link RowTurns} does for shared ones.
  */
 final class LockRows {
 
@@ -81,6 +83,8 @@ final class LockRows {
 
 	private final @Nullable MySqlQueue mySqlQueue;
 
+	private final RowTurns turns;
+
 	private final AtomicLong messages = new AtomicLong();
 
 	private final Set<String> contended = ConcurrentHashMap.newKeySet();
@@ -90,6 +94,7 @@ final class LockRows {
 		this.address = address;
 		this.queue = (table.dialect() == JdbcDialect.POSTGRESQL) ? new PostgresQueue(table, address) : null;
 		this.mySqlQueue = table.dialect().isMySql() ? new MySqlQueue(table, address) : null;
+		this.turns = new RowTurns(table);
 	}
 
 	String address() {
@@ -218,22 +223,39 @@ final class LockRows {
 	}
 
 	private void decide(Connection connection, List<LockCommand<?>> commands, Reader reader) throws SQLException {
-		for (int conflicts = 0; conflicts < MAX_CONFLICTS; conflicts++) {
-			pauseAfter(conflicts);
-			RowDecision decision = RowDecision.of(commands, reader.read(conflicts), this.address);
-			if (decision.needsRow()) {
-				if (createRow(connection, decision)) {
-					return;
+		try (Turn turn = this.turns.at(connection, commands.get(0).id)) {
+			RowDecision decision = RowDecision.of(commands, reader.read(0), this.address);
+			for (int conflicts = 1; !apply(connection, decision, turn); conflicts++) {
+				if (conflicts == MAX_CONFLICTS) {
+					throw tooManyConflicts();
 				}
-			}
-			else if (!decision.needsWrite() || write(connection, decision)) {
-				this.messages.addAndGet(decision.granted.size());
-				remember(decision.id(), decision.isContended());
-				decision.confirm();
-				return;
+				Reading reading;
+				if (this.turns.suit(decision)) {
+					reading = turn.await(decision.time.now());
+				}
+				else {
+					turn.close();
+					pauseAfter(conflicts);
+					reading = reader.read(conflicts);
+				}
+				decision = RowDecision.of(commands, reading, this.address);
 			}
 		}
-		throw tooManyConflicts();
+	}
+
+	/** Writes a decision if necessary, and returns whether its commands have results. */
+	private boolean apply(Connection connection, RowDecision decision, Turn turn) throws SQLException {
+		if (decision.needsRow()) {
+			turn.close();
+			return createRow(connection, decision);
+		}
+		if (decision.needsWrite() && !write(connection, decision, turn)) {
+			return false;
+		}
+		this.messages.addAndGet(decision.granted.size());
+		remember(decision.id(), decision.isContended());
+		decision.confirm();
+		return true;
 	}
 
 	/** Returns whether the same statement has also granted the lock. */
@@ -248,13 +270,14 @@ final class LockRows {
 		return token.isPresent();
 	}
 
-	private boolean write(Connection connection, RowDecision decision) throws SQLException {
+	private boolean write(Connection connection, RowDecision decision, Turn turn) throws SQLException {
 		LockRow row = decision.reading.row();
 		if (this.queue != null && row.owner() != null && !decision.owners().contains(row.owner())) {
 			LockRecord before = RowCodec.record(row);
 			if (before.holders().equals(decision.lock.holders())) {
 				// While the lock is handed over with single statements, its version may
 				// never stay the same for a whole round trip.
+				turn.close();
 				return this.queue.merge(connection, decision.id(), decision.owners(), before.waiters(),
 						decision.reading.lock().waiters(), decision.lock.waiters());
 			}
@@ -262,7 +285,7 @@ final class LockRows {
 		List<Message> messages = decision.granted.stream()
 			.map((grant) -> new Message(grant.holder().address(), GrantMessage.granted(decision.key(), grant)))
 			.toList();
-		return this.table.write(connection, decision.id(), decision.row(), messages);
+		return turn.write(decision.row(), messages);
 	}
 
 	@Nullable LockHolder holder(Connection connection, LockKey key) throws SQLException {

@@ -73,6 +73,10 @@ final class LockTable {
 		return this.dialect;
 	}
 
+	LockStatements statements() {
+		return this.statements;
+	}
+
 	/** Replaces the placeholders for the table, its columns and the clock. */
 	String resolve(String template) {
 		return this.dialect.resolve(template, this.name);
@@ -241,7 +245,7 @@ final class LockTable {
 		try (PreparedStatement statement = limited(connection.prepareStatement(sql))) {
 			statement.setString(1, id);
 			try (ResultSet row = statement.executeQuery()) {
-				return row.next() ? new Reading(LockRow.of(row), row.getLong(LockRow.NOW)) : null;
+				return Reading.next(row);
 			}
 		}
 	}
@@ -308,27 +312,25 @@ final class LockTable {
 	 * @return whether the row was written
 	 */
 	boolean write(Connection connection, String id, LockRow row, List<Message> messages) throws SQLException {
+		return write(connection, id, row, messages, /* commit= */ false);
+	}
+
+	/** Can also end a transaction in the same request, in PostgreSQL. */
+	boolean write(Connection connection, String id, LockRow row, List<Message> messages, boolean commit)
+			throws SQLException {
 		List<Message> heard = messages.stream().filter(this::isHeard).toList();
-		if (heard.isEmpty()) {
-			try (PreparedStatement statement = limited(connection.prepareStatement(this.statements.write))) {
-				row.bind(statement, id);
-				boolean written = statement.executeUpdate() == 1;
-				this.dialect.requireWrite(statement);
-				return written;
-			}
-		}
-		String sql = this.statements.writeAndNotify(heard.size());
-		try (PreparedStatement statement = limited(connection.prepareStatement(sql))) {
+		String sql = heard.isEmpty() ? this.statements.write : this.statements.writeAndNotify(heard.size());
+		try (PreparedStatement statement = limited(connection.prepareStatement(commit ? sql + ";commit" : sql))) {
 			row.bind(statement, id);
 			int parameter = 10;
 			for (Message message : heard) {
 				statement.setString(parameter++, message.channel());
 				statement.setString(parameter++, message.text());
 			}
-			try (ResultSet notified = statement.executeQuery()) {
-				this.dialect.requireWrite(statement);
-				return notified.next();
-			}
+			boolean written = heard.isEmpty() ? statement.executeUpdate() == 1
+					: statement.execute() && statement.getResultSet().next();
+			this.dialect.requireWrite(statement);
+			return written;
 		}
 	}
 
@@ -427,6 +429,11 @@ final class LockTable {
 	 * @param now the clock in µs
 	 */
 	record Reading(LockRow row, long now) {
+
+		/** Returns the next row of a result, if there is one. */
+		static @Nullable Reading next(ResultSet row) throws SQLException {
+			return row.next() ? new Reading(LockRow.of(row), row.getLong(LockRow.NOW)) : null;
+		}
 
 		/** Returns a new record on which to decide. */
 		LockRecord lock() {

@@ -20,6 +20,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockRequest;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
@@ -67,6 +68,19 @@ class CommandQueuesTests {
 		assertThat(this.queues.takeFromLane(release.id, Urgency.ATTEMPT)).containsExactly(attempt);
 		assertThat(this.queues.leaveLane(release.id)).isEmpty();
 		assertThat(this.queues.hasLane(release.id)).isFalse();
+	}
+
+	@Test
+	void attemptOfAReaderIsNotOvertakenButSharesTheWriteOfAllCommandsInItsLane() {
+		Release release = release(1);
+		Attempt attempt = new Attempt(
+				new AcquireCommand(release.key, "next", "shop", Duration.ofMinutes(1), true, 1, LockRequest.SHARED),
+				false);
+		this.queues.addToLane(attempt);
+		this.queues.addToLane(release);
+		assertThat(this.queues.size()).isEqualTo(2);
+		assertThat(this.queues.takeFromLane(release.id, Urgency.RELEASE)).containsExactly(release, attempt);
+		assertThat(this.queues.leaveLane(release.id)).isEmpty();
 	}
 
 	private static Release release(int key) {

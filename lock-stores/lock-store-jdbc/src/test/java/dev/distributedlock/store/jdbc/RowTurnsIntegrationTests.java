@@ -1,0 +1,232 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.store.jdbc;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+import javax.sql.DataSource;
+
+import com.alibaba.druid.pool.DruidDataSource;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.jdbc.LockCommand.Attempt;
+import dev.distributedlock.store.jdbc.RowTurns.Turn;
+import dev.distributedlock.testsupport.DatabaseServer;
+import dev.distributedlock.testsupport.PgBouncerServer;
+import dev.distributedlock.testsupport.PgpoolServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link RowTurns}, with a rival that changes the row before the first write of
+ * each command.
+ */
+@Tag("proof")
+@ExtendWith(OutputCaptureExtension.class)
+class RowTurnsIntegrationTests {
+
+	private static final LockKey KEY = LockKey.of("catalog");
+
+	private static final String ID = NameCodec.id(KEY);
+
+	private static final Duration LEASE = Duration.ofSeconds(30);
+
+	private static final String WARNING = "rejects advisory locks";
+
+	private static final Predicate<String> TAKES_TURN = (sql) -> sql.contains("advisory") || sql.contains("get_lock");
+
+	private final String name = Database.newTable();
+
+	private final List<Connection> connections = new ArrayList<>();
+
+	private final List<String> sent = new ArrayList<>();
+
+	private DataSource dataSource;
+
+	private LockTable table;
+
+	private LockRows rows;
+
+	private void start(Database database) {
+		start(database, new DriverManagerDataSource(database.url(), database.server().user(), ""));
+	}
+
+	private void start(Database database, DataSource dataSource) {
+		JdbcDialect dialect = JdbcDialect.of(database.name());
+		Database.execute(dataSource, SchemaScript.statement(dialect, this.name));
+		this.dataSource = dataSource;
+		this.table = new LockTable(dialect, this.name, Duration.ofSeconds(10));
+		this.rows = new LockRows(this.table, LockTable.NOWHERE);
+	}
+
+	@AfterEach
+	void close() throws SQLException {
+		for (Connection connection : this.connections) {
+			connection.close();
+		}
+	}
+
+	private Connection connect() throws SQLException {
+		Connection connection = this.dataSource.getConnection();
+		this.connections.add(connection);
+		return connection;
+	}
+
+	private Object read(Connection connection, String owner, Duration lease) throws SQLException {
+		Attempt attempt = new Attempt(new AcquireCommand(KEY, owner, "shop", lease, false, 1, LockRequest.SHARED),
+				/* again= */ false);
+		this.rows.execute(connection, List.of(attempt));
+		return attempt.result();
+	}
+
+	/** Acquires the read lock, and loses the first conflict. */
+	private void readAfterConflict(Connection connection, String owner, Duration lease) throws SQLException {
+		read(connect(), "first", lease);
+		this.sent.clear();
+		Connection disturbed = (Connection) Proxy.newProxyInstance(getClass().getClassLoader(),
+				new Class<?>[] { Connection.class }, (proxy, method, arguments) -> {
+					if (method.getName().equals("prepareStatement") && this.sent.add((String) arguments[0])
+							&& this.sent.size() == 2) {
+						read(connect(), "rival of " + owner, lease);
+					}
+					try {
+						return method.invoke(connection, arguments);
+					}
+					catch (InvocationTargetException ex) {
+						throw ex.getCause();
+					}
+				});
+		assertThat(read(disturbed, owner, lease)).isInstanceOf(Acquired.class);
+		assertThat(this.table.readFromPrimary(connect(), ID).lock().holders()).extracting("owner")
+			.contains("first", "rival of " + owner, owner);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "POSTGRESQL, select count(*) from pg_locks where locktype = 'advisory' and pid = pg_backend_pid()",
+			"MYSQL, select release_all_locks()", "MARIADB, select release_all_locks()" })
+	void loserOfAConflictTakesATurnAndLeavesNothingInItsSession(Database database, String heldLocks,
+			CapturedOutput output) throws SQLException {
+		start(database);
+		Connection connection = connect();
+		readAfterConflict(connection, "reader", LEASE);
+		assertThat(this.sent).filteredOn(TAKES_TURN).hasSize(1);
+		assertThat(new JdbcTemplate(new SingleConnectionDataSource(connection, true)).queryForObject(heldLocks,
+				Integer.class))
+			.isZero();
+		assertThat(output).doesNotContain(WARNING);
+	}
+
+	/** The paused instance has the turns of all seconds in which the test may run. */
+	@ParameterizedTest
+	@EnumSource(names = { "POSTGRESQL", "MYSQL", "MARIADB" })
+	void pausedInstanceWithATurnDoesNotBlockTheRow(Database database, CapturedOutput output) throws SQLException {
+		start(database);
+		read(connect(), "first", LEASE);
+		long now = this.table.read(connect(), ID).now();
+		for (int second = 0; second < 10; second++) {
+			Turn paused = new RowTurns(this.table).at(connect(), ID);
+			assertThat(paused.await(now + second * 1_000_000L)).isNotNull();
+		}
+		readAfterConflict(connect(), "reader", LEASE);
+		assertThat(this.sent).filteredOn(TAKES_TURN).hasSize(1);
+		assertThat(output).doesNotContain(WARNING);
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "POSTGRESQL", "MYSQL" })
+	void holdersWithVeryShortLeasesDoNotWaitForATurn(Database database) throws SQLException {
+		start(database);
+		read(connect(), "first", Duration.ofSeconds(2));
+		Attempt attempt = new Attempt(
+				new AcquireCommand(KEY, "next", "shop", Duration.ofSeconds(2), false, 1, LockRequest.SHARED), false);
+		RowDecision decision = RowDecision.of(List.of(attempt), this.table.read(connect(), ID), LockTable.NOWHERE);
+		assertThat(new RowTurns(this.table).suit(decision)).isFalse();
+	}
+
+	@Test
+	void turnPassesPgBouncer(CapturedOutput output) throws SQLException {
+		PgBouncerServer.SHARED.assumePresent();
+		start(Database.POSTGRESQL,
+				new DriverManagerDataSource(PgBouncerServer.SHARED.url() + "?prepareThreshold=0", "postgres", ""));
+		readAfterConflict(connect(), "reader", LEASE);
+		assertThat(new JdbcTemplate(this.dataSource)
+			.queryForList("select * from pg_locks where locktype = 'advisory' and classid = ?::oid", ID.hashCode()))
+			.isEmpty();
+		assertThat(output).doesNotContain(WARNING);
+	}
+
+	@Test
+	void turnPassesPgpool(CapturedOutput output) throws SQLException {
+		PgpoolServer.SHARED.assumePresent();
+		start(Database.POSTGRESQL, new DriverManagerDataSource(PgpoolServer.SHARED.url(), "postgres", ""));
+		Connection connection = connect();
+		// The driver prepares a statement in the session after five executions.
+		for (int i = 0; i < 7; i++) {
+			readAfterConflict(connection, "reader" + i, LEASE);
+		}
+		assertThat(output).doesNotContain(WARNING);
+	}
+
+	@Test
+	void conflictIsResolvedOnGalera() throws SQLException {
+		DatabaseServer galera = DatabaseServer.galeraNode();
+		galera.assumePresent();
+		start(Database.MARIADB, new DriverManagerDataSource(galera.url(), galera.user(), ""));
+		readAfterConflict(connect(), "reader", LEASE);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "POSTGRESQL, true", "MYSQL, false" })
+	void firewallThatRejectsTurnsCausesOneWarningAndNoFailure(Database database, boolean rejects, CapturedOutput output)
+			throws SQLException {
+		try (DruidDataSource pool = new DruidDataSource()) {
+			pool.setUrl(database.url());
+			pool.setUsername(database.server().user());
+			pool.setMaxActive(20);
+			pool.setFilters("wall");
+			start(database);
+			this.dataSource = pool;
+			readAfterConflict(connect(), "one", LEASE);
+			readAfterConflict(connect(), "other", LEASE);
+			assertThat(this.sent).filteredOn(TAKES_TURN).hasSize(rejects ? 0 : 1);
+			close();
+		}
+		assertThat(output.getAll().split(WARNING, -1)).hasSize(rejects ? 2 : 1);
+	}
+
+}
