@@ -754,6 +754,7 @@ public final class dev.distributedlock.store.StoreFeature extends java.lang.Enum
   public static dev.distributedlock.store.StoreFeature valueOf(java.lang.String);
   public static dev.distributedlock.store.StoreFeature[] values();
   public static final dev.distributedlock.store.StoreFeature ADMINISTRATION;
+  public static final dev.distributedlock.store.StoreFeature EXPENSIVE_QUEUE;
   public static final dev.distributedlock.store.StoreFeature HOLDER;
   public static final dev.distributedlock.store.StoreFeature KEY_PREFIX;
   public static final dev.distributedlock.store.StoreFeature LOSSES;

@@ -151,6 +151,11 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 		return nested.nest(Duration.ZERO) ? nested::drop : Timeline.NO_TASK;
 	}
 
+	@Override
+	public boolean standbysPoll() {
+		return this.policy.standbysPoll;
+	}
+
 	/** Adds this lease to its section, unless the section has just ended. */
 	boolean nest(Duration holdAtLeast) {
 		boolean nested = false;

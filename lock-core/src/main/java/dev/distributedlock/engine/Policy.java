@@ -18,6 +18,7 @@ package dev.distributedlock.engine;
 import java.util.function.LongUnaryOperator;
 
 import dev.distributedlock.LockKeyDisplay;
+import dev.distributedlock.internal.call.Standby;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreTraits;
@@ -41,6 +42,9 @@ final class Policy {
 	/** How keys appear in the MDC, or {@code null} if locks are not added to it. */
 	final @Nullable LockKeyDisplay mdc;
 
+	/** Whether the candidates of an election poll, instead of joining the queue. */
+	final boolean standbysPoll;
+
 	private final boolean signals;
 
 	private final LongUnaryOperator random;
@@ -51,6 +55,7 @@ final class Policy {
 		this.handOver = handOver;
 		this.timeout = timeout;
 		this.queues = traits.has(StoreFeature.QUEUE);
+		this.standbysPoll = traits.has(StoreFeature.EXPENSIVE_QUEUE);
 		this.signals = this.queues || traits.has(StoreFeature.SIGNALS);
 		this.random = random;
 		this.mdc = mdc;
@@ -63,7 +68,8 @@ final class Policy {
 	/** Returns the command for all attempts of a bid. */
 	AcquireCommand command(String owner, Waiter waiter) {
 		ResolvedRequest call = waiter.call;
-		boolean waits = !call.triesOnce() && !waiter.tentative;
+		boolean waits = !call.triesOnce() && !waiter.tentative
+				&& !(this.standbysPoll && Standby.isStandby(call.request()));
 		return new AcquireCommand(call.key(), owner, this.instance, call.firstLease(), waits,
 				(call.triesOnce() || call.bypassesLocalQueue()) ? 1 : this.handOver.tokens(),
 				call.request().maxHolders(), /* tokenFloor= */ 0, call.request().name());

@@ -16,7 +16,6 @@
 package dev.distributedlock.leader;
 
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -33,6 +32,8 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.internal.Internal;
 import dev.distributedlock.internal.call.CallContext;
+import dev.distributedlock.internal.call.LeaseHooks;
+import dev.distributedlock.internal.call.Standby;
 import dev.distributedlock.internal.concurrent.DaemonThreads;
 import dev.distributedlock.internal.concurrent.Futures;
 import dev.distributedlock.internal.concurrent.Timeline;
@@ -43,8 +44,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Elects one instance as the leader. The leader holds a lock for as long as it can, and
- * the other instances wait for that lock. One of them takes over immediately after the
- * leader is closed, or when the lease expires after a crash.
+ * the other instances wait for that lock. One of them takes over within about a second
+ * after the leader is closed, or when the lease expires after a crash.
  * <p>
  * Run each step that only the leader may take in the scope of {@link #attach()}. The next
  * leader does not wait for a step that has only checked {@link #isLeader()}. <b>Not
@@ -86,12 +87,12 @@ public final class LeaderElection implements AutoCloseable {
 	/** The lock of this instance's leadership, until its release has begun. */
 	private volatile @Nullable LeadershipLease lease;
 
-	/** This instance has just resigned, and lets the others acquire the lock first. */
-	private boolean yielding;
+	/** The clock reading until which this instance lets the others acquire the lock. */
+	private long yieldsUntil;
 
 	private final ResignationBackoff backoff = new ResignationBackoff();
 
-	/** Cancels the check that waits for calls in progress. */
+	/** Cancels the check that is due before the next periodic one. */
 	private Runnable stopPolling = Timeline.NO_TASK;
 
 	private boolean announced;
@@ -138,7 +139,7 @@ public final class LeaderElection implements AutoCloseable {
 		this.registry = registry;
 		// Defaults for critical sections must not end a leadership or delay the next one.
 		this.request = LockRequest.of(name)
-			.waitTime(ChronoUnit.FOREVER.getDuration())
+			.waitTime(Standby.WAIT_TIME)
 			.renew(true)
 			.maxHold(Duration.ZERO)
 			.warnAfter(Duration.ZERO)
@@ -146,6 +147,7 @@ public final class LeaderElection implements AutoCloseable {
 		this.thread = new TimerThread("distributed-lock-leader-" + name);
 		this.losses = new TimerThread("distributed-lock-leader-losses-" + name);
 		this.losses.retire();
+		this.yieldsUntil = this.thread.nanos();
 	}
 
 	/**
@@ -264,8 +266,12 @@ public final class LeaderElection implements AutoCloseable {
 		if (held != null && leadership() == null) {
 			resign(held);
 		}
-		if (this.lease == null && this.attempt == null && !this.yielding) {
-			if (this.candidate) {
+		if (this.lease == null && this.attempt == null) {
+			long pause = this.yieldsUntil - this.thread.nanos();
+			if (this.candidate && pause > 0) {
+				checkAfter(pause);
+			}
+			else if (this.candidate) {
 				CompletableFuture<LockLease> asked = ask();
 				this.attempt = asked;
 				var ignored = asked.thenRun(() -> this.thread.after(0, this::check));
@@ -275,6 +281,12 @@ public final class LeaderElection implements AutoCloseable {
 				this.stopLooking = null;
 			}
 		}
+	}
+
+	private void checkAfter(long nanos) {
+		// Otherwise, each periodic check would start another series of checks.
+		this.stopPolling.run();
+		this.stopPolling = this.thread.after(nanos, this::check);
 	}
 
 	private CompletableFuture<LockLease> ask() {
@@ -337,18 +349,12 @@ public final class LeaderElection implements AutoCloseable {
 		// Calls in progress may finish now that the listeners have been notified.
 		if (former.isValid() && former.isUsedBeside(this.candidate ? null : this.closing)
 				&& (this.candidate || this.lingering || this.thread.nanos() - this.closedBy < 0)) {
-			// Otherwise, each periodic check would start another series of checks.
-			this.stopPolling.run();
-			this.stopPolling = this.thread.after(SOON_NANOS, this::check);
+			checkAfter(SOON_NANOS);
 			return;
 		}
-		if (this.candidate && former.isValid()) {
-			// Waiters that the store does not notify retry within this time.
-			this.thread.after(PAUSE_NANOS, () -> {
-				this.yielding = false;
-				check();
-			});
-			this.yielding = true;
+		// Candidates that the store does not notify retry within this time.
+		if ((this.candidate && former.isValid()) || LeaseHooks.of(former.lock()).standbysPoll()) {
+			this.yieldsUntil = this.thread.nanos() + PAUSE_NANOS;
 		}
 		former.end();
 		this.lease = null;

@@ -62,6 +62,14 @@ public enum StoreFeature {
 	 */
 	QUEUE,
 
+	/**
+	 * The {@link #QUEUE} is too expensive for waiters that stay indefinitely, for example
+	 * because each of them keeps reading a value that lists all others. The candidates of
+	 * an election do not join such a queue. They attempt about once a second, so a denial
+	 * should need no write.
+	 */
+	EXPENSIVE_QUEUE,
+
 	/** {@link StoreListener#mayBeFree} follows soon after a lock becomes free. */
 	SIGNALS,
 

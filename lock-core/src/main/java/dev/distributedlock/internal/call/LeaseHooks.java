@@ -88,6 +88,15 @@ public interface LeaseHooks {
 	}
 
 	/**
+	 * Returns whether the other candidates of an election poll for this lock. They then
+	 * have no place in a queue that would put them before its former holder.
+	 * @return {@code false} by default
+	 */
+	default boolean standbysPoll() {
+		return false;
+	}
+
+	/**
 	 * Notifies the {@linkplain LockListener#staleWrite listeners} of the registry that a
 	 * resource has rejected the fencing token of the lease.
 	 * @param rejection the exception for the holder

@@ -26,10 +26,10 @@ import dev.distributedlock.internal.Internal;
  * Decides when waiters count as alive without writing. Times are in microseconds.
  * <p>
  * Waiters write a heartbeat about once a second, which is wasted while a holder keeps the
- * lock for a long time, as a leader does. A lock is <em>quiet</em> from when each holder
- * has held it for two seconds until a lease is about to end. Waiters that have died in
- * the meantime are detected when the lock changes hands. A lock with room for another
- * holder is never quiet, because a dead waiter would keep that holder out.
+ * lock for a long time, as a migration does. A lock is <em>quiet</em> from when each
+ * holder has held it for two seconds until a lease is about to end. Waiters that have
+ * died in the meantime are detected when the lock changes hands. A lock with room for
+ * another holder is never quiet, because a dead waiter would keep that holder out.
  */
 @Internal
 public final class WaiterLiveness {
@@ -44,7 +44,7 @@ public final class WaiterLiveness {
 	 */
 	private static final long MARGIN = TimeUnit.MILLISECONDS.toMicros(4_500);
 
-	/** Limits the dead waiters that a record collects during a long leadership. */
+	/** Limits the dead waiters that a record collects behind a holder that stays. */
 	private static final int MAX_WAITERS = 256;
 
 	private WaiterLiveness() {

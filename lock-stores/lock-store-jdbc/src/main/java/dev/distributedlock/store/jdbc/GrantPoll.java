@@ -46,8 +46,8 @@ final class GrantPoll {
 	 * Each result determines when the next poll can be of use. The first waiter in a queue
 	 * polls more often than the interval, because the lock is unused until it notices its
 	 * grant, and those far behind it poll less often. Behind a holder that stays for seconds,
-	 * such as a leader, polling backs off. How long an owner has waited does not matter: on a
-	 * busy lock, its turn may come at any moment.
+	 * polling backs off. How long an owner has waited does not matter: on a busy lock, its turn
+	 * may come at any moment.
 	 */
 
 	/** The longest pause, and the pause after a failure. */

@@ -208,8 +208,8 @@ public final class JdbcLockStore implements LockStore {
 
 	private static StoreTraits traits(boolean messages) {
 		StoreTraits.Builder builder = StoreTraits.builder()
-			.with(StoreFeature.SHARED, StoreFeature.PERMITS, StoreFeature.QUEUE, StoreFeature.HOLDER,
-					StoreFeature.ADMINISTRATION, StoreFeature.PROBE);
+			.with(StoreFeature.SHARED, StoreFeature.PERMITS, StoreFeature.QUEUE, StoreFeature.EXPENSIVE_QUEUE,
+					StoreFeature.HOLDER, StoreFeature.ADMINISTRATION, StoreFeature.PROBE);
 		return messages ? builder.with(StoreFeature.REVOCATION).build() : builder.build();
 	}
 

@@ -118,8 +118,13 @@ final class RowDecision {
 				&& attempt.command.maxHolders() == 1) ? attempt : null;
 	}
 
+	/**
+	 * A denial counts, so that a candidate's next attempt only reads. In PostgreSQL, the
+	 * statement that grants a lock takes a commit even if it does not apply.
+	 */
 	boolean isContended() {
-		return this.lock.waiting() > 0 || !this.granted.isEmpty();
+		return this.lock.waiting() > 0 || !this.granted.isEmpty()
+				|| this.commands.stream().anyMatch(LockCommand::isDenied);
 	}
 
 	/** Records that the decision may have been written. */

@@ -111,9 +111,10 @@ final class RowTurns {
 				// If this fails too, the turn was not the problem.
 				Reading reading = this.table.readFromPrimary(this.connection, this.id);
 				if (!SqlProblem.of(ex).isTemporary() && !RowTurns.this.unavailable.getAndSet(true)) {
-					logger.warn("The database, or an SQL firewall, rejects advisory locks: {}. Calls can fail if "
-							+ "many instances share a read lock or permits. See {}", SqlProblem.text(ex),
-							Guides.URL + "reference/stores/jdbc.md#readers-and-permits");
+					logger.warn(
+							"The database, or an SQL firewall, rejects advisory locks: {}. Calls can fail if "
+									+ "many instances share a read lock or permits. See {}",
+							SqlProblem.text(ex), Guides.URL + "reference/stores/jdbc.md#readers-and-permits");
 				}
 				return reading;
 			}
@@ -186,8 +187,8 @@ final class RowTurns {
 	}
 
 	/**
-	 * The turn is kept after a further conflict. A read here waits for the previous commit,
-	 * so an instance without a turn is often faster than the next one with it.
+	 * The turn is kept after a further conflict. A read here waits for the previous
+	 * commit, so an instance without a turn is often faster than the next one with it.
 	 */
 	private final class MySqlTurn extends Turn {
 

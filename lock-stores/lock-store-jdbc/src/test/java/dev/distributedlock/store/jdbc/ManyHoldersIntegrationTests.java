@@ -15,10 +15,6 @@
  */
 package dev.distributedlock.store.jdbc;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +26,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+
+import javax.sql.DataSource;
 
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
@@ -91,14 +89,8 @@ class ManyHoldersIntegrationTests {
 	}
 
 	private void start(DatabaseServer server) {
-		DriverManagerDataSource counted = new DriverManagerDataSource(server.url(), server.user(), "") {
-
-			@Override
-			public Connection getConnection() throws SQLException {
-				return counting(super.getConnection());
-			}
-
-		};
+		DataSource counted = new ObservedDataSource(new DriverManagerDataSource(server.url(), server.user(), ""),
+				(sql) -> this.statements.addAndGet(sql.split(";", -1).length));
 		for (int i = 0; i < INSTANCES; i++) {
 			JdbcLockStore store = new JdbcLockStore(counted);
 			store.createTable();
@@ -108,21 +100,6 @@ class ManyHoldersIntegrationTests {
 			this.instances.add(instance);
 			this.opened.addAll(List.of(instance, store));
 		}
-	}
-
-	private Connection counting(Connection connection) {
-		return (Connection) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { Connection.class },
-				(proxy, method, arguments) -> {
-					if (method.getName().equals("prepareStatement")) {
-						this.statements.addAndGet(((String) arguments[0]).split(";", -1).length);
-					}
-					try {
-						return method.invoke(connection, arguments);
-					}
-					catch (InvocationTargetException ex) {
-						throw ex.getCause();
-					}
-				});
 	}
 
 	/** Returns the statements per call. */
@@ -153,7 +130,8 @@ class ManyHoldersIntegrationTests {
 		this.mostHolders.accumulateAndGet(this.holders.incrementAndGet(), Math::max);
 		long millis = WORK.toMillis() / 2 + lease.token() * 37 % WORK.toMillis();
 		return CompletableFuture
-			.supplyAsync(this.holders::decrementAndGet, CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS))
+			.supplyAsync(this.holders::decrementAndGet,
+					CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS))
 			.thenCompose((left) -> lease.closeAsync());
 	}
 

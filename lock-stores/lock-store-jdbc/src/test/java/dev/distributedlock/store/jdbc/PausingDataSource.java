@@ -15,8 +15,6 @@
  */
 package dev.distributedlock.store.jdbc;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.CountDownLatch;
@@ -57,20 +55,12 @@ final class PausingDataSource extends DelegatingDataSource {
 
 	@Override
 	public Connection getConnection() throws SQLException {
-		Connection connection = super.getConnection();
-		return (Connection) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { Connection.class },
-				(proxy, method, arguments) -> {
-					if (method.getName().equals("prepareStatement") && this.armed.getAndSet(false)) {
-						this.paused.countDown();
-						Database.await(this.resumed);
-					}
-					try {
-						return method.invoke(connection, arguments);
-					}
-					catch (InvocationTargetException ex) {
-						throw ex.getCause();
-					}
-				});
+		return ObservedDataSource.observe(super.getConnection(), (sql) -> {
+			if (this.armed.getAndSet(false)) {
+				this.paused.countDown();
+				Database.await(this.resumed);
+			}
+		});
 	}
 
 }

@@ -15,8 +15,6 @@
  */
 package dev.distributedlock.store.jdbc;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -118,19 +116,11 @@ class RowTurnsIntegrationTests {
 	private void readAfterConflict(Connection connection, String owner, Duration lease) throws SQLException {
 		read(connect(), "first", lease);
 		this.sent.clear();
-		Connection disturbed = (Connection) Proxy.newProxyInstance(getClass().getClassLoader(),
-				new Class<?>[] { Connection.class }, (proxy, method, arguments) -> {
-					if (method.getName().equals("prepareStatement") && this.sent.add((String) arguments[0])
-							&& this.sent.size() == 2) {
-						read(connect(), "rival of " + owner, lease);
-					}
-					try {
-						return method.invoke(connection, arguments);
-					}
-					catch (InvocationTargetException ex) {
-						throw ex.getCause();
-					}
-				});
+		Connection disturbed = ObservedDataSource.observe(connection, (sql) -> {
+			if (this.sent.add(sql) && this.sent.size() == 2) {
+				read(connect(), "rival of " + owner, lease);
+			}
+		});
 		assertThat(read(disturbed, owner, lease)).isInstanceOf(Acquired.class);
 		assertThat(this.table.readFromPrimary(connect(), ID).lock().holders()).extracting("owner")
 			.contains("first", "rival of " + owner, owner);

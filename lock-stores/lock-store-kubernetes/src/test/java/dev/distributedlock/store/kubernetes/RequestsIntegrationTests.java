@@ -96,17 +96,13 @@ class RequestsIntegrationTests {
 			.map((name) -> closing(new LeaderElection(registry(name), "feed")))
 			.toList();
 		elections.forEach(LeaderElection::start);
-		// They join the queue, and confirm their places for up to two seconds.
-		awaitReads(standbys, 10);
-		leader.extend(Duration.ofMinutes(6));
-		List<List<String>> joined = standbys.stream().map(this::writes).toList();
-
 		for (int i = 0; i < 3; i++) {
 			awaitReads(standbys, 4);
 			leader.extend(Duration.ofMinutes(7 + i));
 		}
-		assertThat(standbys.stream().map(this::writes)).isEqualTo(joined);
-		assertThat(writes("leader").stream().filter("update 409"::equals)).hasSizeLessThan(2);
+		// The first attempt does not know that the Lease exists.
+		assertThat(standbys).allSatisfy((name) -> assertThat(writes(name)).isSubsetOf("create 409").hasSizeLessThan(2));
+		assertThat(writes("leader")).doesNotContain("update 409");
 
 		leader.close();
 		eventually().until(() -> elections.stream().anyMatch(LeaderElection::isLeader));

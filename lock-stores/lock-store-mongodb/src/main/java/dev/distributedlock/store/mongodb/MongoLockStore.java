@@ -19,6 +19,7 @@ import java.time.Duration;
 
 import com.mongodb.client.MongoDatabase;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.record.RecordLockStore;
 
@@ -71,8 +72,8 @@ public final class MongoLockStore extends RecordLockStore {
 
 	private MongoLockStore(MongoRecords records, Duration commandTimeout) {
 		// The default lease cannot be short: it must outlast an election, which takes 12
-		// s.
-		super(NAME, records, StoreTraits.builder().commandTimeout(commandTimeout),
+		// s. A queued instance polls ten times a second.
+		super(NAME, records, StoreTraits.builder().commandTimeout(commandTimeout).with(StoreFeature.EXPENSIVE_QUEUE),
 				/* tokenOffset= */ 0);
 		this.records = records;
 	}

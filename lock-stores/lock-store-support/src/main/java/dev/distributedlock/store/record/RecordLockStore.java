@@ -107,6 +107,9 @@ public class RecordLockStore implements LockStore {
 			InstantSource wall) {
 		Duration timeout = Objects.requireNonNullElse(traits.build().commandTimeout(), DEFAULT_COMMAND_TIMEOUT);
 		this.name = name;
+		if (store.waitingRoom().isEmpty()) {
+			traits.with(StoreFeature.EXPENSIVE_QUEUE);
+		}
 		this.traits = traits
 			.with(StoreFeature.SHARED, StoreFeature.PERMITS, StoreFeature.QUEUE, StoreFeature.HOLDER,
 					StoreFeature.ADMINISTRATION, StoreFeature.PROBE)
