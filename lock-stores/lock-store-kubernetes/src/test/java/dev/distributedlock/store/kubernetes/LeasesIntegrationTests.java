@@ -33,6 +33,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.record.RecordStore.Outcome;
 import dev.distributedlock.store.record.RecordStore.Stored;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -178,6 +180,42 @@ class LeasesIntegrationTests {
 		assertThat(terminating.exists()).isTrue();
 		assertThatThrownBy(() -> write(terminating, "renewed")).hasCauseInstanceOf(LockStoreException.class);
 		assertThat(join(this.records.read(KEY))).isEqualTo(Stored.NONE);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "'labels':{'team':'shop'}", "'annotations':{'team':'shop'}",
+			"'finalizers':['example.com/backup']" })
+	void metadataThatAnotherProgramAddsToANewLeaseDoesNotEndTheLock(String metadata) {
+		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(this.store).build();
+				LockLease lease = registry.acquire(LockRequest.of("orders", 42))) {
+			patch(metadata);
+			lease.extend(Duration.ofMinutes(5));
+			assertThat(join(this.store.holder(KEY)).orElseThrow().token()).isEqualTo(lease.token());
+		}
+	}
+
+	@Test
+	void labeledLockIsHandedOnAfterAWaiterHasRewrittenItsLease() {
+		long first = token(this.store, "a");
+		patch("'labels':{'team':'shop'}");
+		try (LockStore other = account.store(cluster.port(), this.prefix, Account.PATIENCE)) {
+			join(other.acquire(new AcquireCommand(KEY, "b", "pod-b", Account.PATIENCE, true)));
+			assertThat(join(this.store.release(KEY, "a", first))).isTrue();
+			long second = token(other, "b");
+			patch("'labels':{'team':'shop'}");
+			assertThat(second).isGreaterThan(first);
+			assertThat(join(other.release(KEY, "b", second))).isTrue();
+		}
+		assertThat(holders()).isEmpty();
+	}
+
+	private void patch(String metadata) {
+		assertThat(cluster.call("PATCH", this.leases.path(KEY), "{'metadata':{" + metadata + "}}").statusCode())
+			.isEqualTo(200);
+	}
+
+	private static long token(LockStore store, String owner) {
+		return ((Acquired) join(store.acquire(new AcquireCommand(KEY, owner, "pod", Account.PATIENCE, true)))).token();
 	}
 
 	@Test

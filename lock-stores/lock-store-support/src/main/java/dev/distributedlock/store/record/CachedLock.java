@@ -119,7 +119,7 @@ final class CachedLock {
 
 	/** Returns the result of an attempt, and watches for the grant after a denial. */
 	AcquireResult respond(AcquireCommand attempt, Decided<RecordDecision> decided) {
-		AcquireResult result = RecordTokens.resolve(decided.result().result(), decided.version());
+		AcquireResult result = RecordTokens.resolve(decided.result().result(), decided.snapshot()::resolve);
 		if (result instanceof Denied denied) {
 			this.deniedToken = denied.lastToken();
 		}

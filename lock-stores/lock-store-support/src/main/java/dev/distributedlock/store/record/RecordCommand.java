@@ -58,8 +58,8 @@ final class RecordCommand<T> {
 	}
 
 	/** Completes the command with the last decision. */
-	void confirm(long version) {
-		this.response.complete(new Decided<>(Objects.requireNonNull(this.result), version));
+	void confirm(RecordSnapshot snapshot) {
+		this.response.complete(new Decided<>(Objects.requireNonNull(this.result), snapshot));
 	}
 
 	void fail(Throwable failure) {
@@ -90,9 +90,9 @@ final class RecordCommand<T> {
 	 *
 	 * @param <T> the type of the result
 	 * @param result the decision
-	 * @param version the version of the record that contains it
+	 * @param snapshot the record that contains it
 	 */
-	record Decided<T>(T result, long version) {
+	record Decided<T>(T result, RecordSnapshot snapshot) {
 	}
 
 }

@@ -94,6 +94,12 @@ final class RecordSnapshot {
 
 	private long lastToken;
 
+	/**
+	 * How far the provisional tokens that this instance has kept are from the stored
+	 * ones.
+	 */
+	private long tokenShift;
+
 	private boolean openRoom;
 
 	/** The time at which the store returned the record, by the monotonic clock. */
@@ -224,11 +230,22 @@ final class RecordSnapshot {
 		return this.stamps.keySet();
 	}
 
+	boolean hasStamp(String owner, String text) {
+		Stamp stamp = this.stamps.get(owner);
+		return stamp != null && stamp.text().equals(text);
+	}
+
+	/** Returns the real token for one that this instance has written in this value. */
+	long resolve(long token) {
+		return RecordTokens.resolve(token, this.stored.version())
+				+ (RecordTokens.isProvisional(token) ? this.tokenShift : 0);
+	}
+
 	/**
 	 * Returns the state after the store has returned a value.
 	 * @throws LockStoreException if the value has another format
 	 */
-	RecordSnapshot then(Stored next, Now now, ClockSkewDetector skewDetector) {
+	RecordSnapshot then(Stored next, Now now, ClockSkewDetector skewDetector, OwnGrants own) {
 		String text = next.value();
 		if (text == null) {
 			return NONE;
@@ -236,7 +253,7 @@ final class RecordSnapshot {
 		RecordSnapshot seen = new RecordSnapshot(next, now.micros());
 		try {
 			for (String line : text.split("\n", -1)) {
-				seen.read(line.split(" ", -1), this, now, skewDetector);
+				seen.read(line.split(" ", -1), this, now, skewDetector, own);
 			}
 			return seen;
 		}
@@ -247,7 +264,7 @@ final class RecordSnapshot {
 		}
 	}
 
-	private void read(String[] words, RecordSnapshot before, Now now, ClockSkewDetector skewDetector) {
+	private void read(String[] words, RecordSnapshot before, Now now, ClockSkewDetector skewDetector, OwnGrants own) {
 		switch (words[0]) {
 			case FORMAT -> {
 				this.lastToken = token(words[1]);
@@ -256,9 +273,15 @@ final class RecordSnapshot {
 			case "holder" -> {
 				long lease = Long.parseLong(words[9]);
 				long at = place(words, lease, before, now, skewDetector);
-				this.holders.add(new RecordHolder(StoredNames.unescape(words[1]), StoredNames.unescape(words[3]),
+				RecordHolder written = new RecordHolder(StoredNames.unescape(words[1]), StoredNames.unescape(words[3]),
 						words[4], token(words[6]), token(words[7]), at - Long.parseLong(words[8]), at + lease,
-						Integer.parseInt(words[5]), count(words, 10)));
+						Integer.parseInt(words[5]), count(words, 10));
+				boolean provisional = RecordTokens.isProvisional(Long.parseLong(words[7]));
+				RecordHolder holder = own.keepTokens(written, words[2], provisional);
+				if (provisional && holder.last() != written.last()) {
+					this.tokenShift = holder.last() - written.last();
+				}
+				this.holders.add(holder);
 			}
 			case "waiter" -> this.waiters.add(new RecordWaiter(StoredNames.unescape(words[1]),
 					StoredNames.unescape(words[3]), words[4], Long.parseLong(words[7]), Integer.parseInt(words[6]),

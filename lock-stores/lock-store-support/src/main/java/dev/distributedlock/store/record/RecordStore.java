@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * <strong>Versions.</strong> Each write of a key has a larger version than all earlier
  * ones, even after its value was removed. Fencing tokens are 1024 times a version, which
  * must therefore stay below 2<sup>51</sup>. A server-wide revision is a good version; a
- * counter that restarts with each value is not.
+ * counter that restarts with each value is not. A version may also advance while the
+ * value stays the same.
  * <p>
  * <strong>Calls.</strong> One thread calls all methods, so none may block;
  * {@link dev.distributedlock.store.BlockingCalls} adapts drivers that do. Stages may

@@ -15,6 +15,8 @@
  */
 package dev.distributedlock.store.record;
 
+import java.util.function.LongUnaryOperator;
+
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
@@ -73,20 +75,20 @@ record RecordTokens(long offset) {
 		return token >= PROVISIONAL;
 	}
 
-	static AcquireResult resolve(AcquireResult result, long version) {
+	static AcquireResult resolve(AcquireResult result, LongUnaryOperator real) {
 		if (result instanceof Acquired grant) {
-			return new Acquired(resolve(grant.token(), version), resolve(grant.lastToken(), version),
+			return new Acquired(real.applyAsLong(grant.token()), real.applyAsLong(grant.lastToken()),
 					grant.contested());
 		}
 		Denied denied = (Denied) result;
 		LockHolder holder = denied.holder();
 		if (holder != null) {
-			holder = new LockHolder(holder.instance(), resolve(holder.token(), version), holder.heldFor(),
+			holder = new LockHolder(holder.instance(), real.applyAsLong(holder.token()), holder.heldFor(),
 					holder.remaining())
 				.withOthers(holder.others())
 				.withMaxHolders(holder.maxHolders());
 		}
-		return new Denied(holder, resolve(denied.lastToken(), version));
+		return new Denied(holder, real.applyAsLong(denied.lastToken()));
 	}
 
 }

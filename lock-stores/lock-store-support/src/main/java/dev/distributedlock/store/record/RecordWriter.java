@@ -66,6 +66,8 @@ final class RecordWriter {
 
 	private final ReaderGroups readers;
 
+	private final OwnGrants grants;
+
 	final Tickets tickets;
 
 	private final List<RecordCommand<?>> arrived = new ArrayList<>();
@@ -105,12 +107,14 @@ final class RecordWriter {
 		this.backoff = backoff;
 		this.listener = listener;
 		this.readers = new ReaderGroups(address);
+		this.grants = new OwnGrants(address);
 		this.tickets = new Tickets(key, address, calls.store().waitingRoom().isPresent());
 	}
 
 	/** Returns whether discarding the writer would lose nothing. */
 	boolean isIdle() {
-		return this.round == null && this.readers.isIdle(this.calls.now().micros());
+		long now = this.calls.now().micros();
+		return this.round == null && this.readers.isIdle(now) && this.grants.isIdle(now);
 	}
 
 	boolean knowsRecord() {
@@ -163,11 +167,15 @@ final class RecordWriter {
 
 	/** Remembers a value unless a later one is known. */
 	private RecordSnapshot remember(Stored stored) {
-		RecordSnapshot shown = this.seen.then(stored, this.calls.now(), this.calls.skewDetector());
+		RecordSnapshot shown = parse(stored);
 		if (!stored.exists() || stored.version() >= this.seen.stored().version()) {
 			this.seen = shown;
 		}
 		return shown;
+	}
+
+	private RecordSnapshot parse(Stored stored) {
+		return this.seen.then(stored, this.calls.now(), this.calls.skewDetector(), this.grants);
 	}
 
 	/** Sends a command, after the request that is in flight for this lock. */
@@ -357,7 +365,7 @@ final class RecordWriter {
 				RecordWriter.this.leaseEnd = written.leaseEnd();
 				RecordWriter.this.readers.retain(written.owners());
 				RecordWriter.this.tickets.observe(written, /* current= */ true);
-				confirm(outcome.stored());
+				confirm(written);
 			}
 			else {
 				take(outcome.stored());
@@ -370,8 +378,7 @@ final class RecordWriter {
 		/** Adopts the value in a response, even if a later version was seen before. */
 		private void take(Stored stored) {
 			RecordWriter.this.inDoubt = false;
-			RecordWriter.this.seen = RecordWriter.this.seen.then(stored, RecordWriter.this.calls.now(),
-					RecordWriter.this.calls.skewDetector());
+			RecordWriter.this.seen = parse(stored);
 		}
 
 		/** Ends the round if its commands change neither the record nor a ticket. */
@@ -381,7 +388,7 @@ final class RecordWriter {
 			boolean ends = decide() == null
 					&& RecordWriter.this.tickets.visit(seen, /* writes= */ false, micros()) == null;
 			if (ends) {
-				confirm(seen.stored());
+				confirm(seen);
 			}
 			return ends;
 		}
@@ -413,8 +420,9 @@ final class RecordWriter {
 							+ "complete within " + RecordWriter.this.calls.timeout().toMillis() + "ms";
 		}
 
-		private void confirm(Stored stored) {
-			end((command) -> command.confirm(stored.version()));
+		private void confirm(RecordSnapshot decided) {
+			RecordWriter.this.grants.retain(RecordWriter.this.seen);
+			end((command) -> command.confirm(decided));
 			visitIfNeeded();
 		}
 

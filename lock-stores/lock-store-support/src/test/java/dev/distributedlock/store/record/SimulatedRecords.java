@@ -177,6 +177,16 @@ final class SimulatedRecords implements Timeline {
 		this.busyUntil = Math.max(this.busyUntil, this.now) + time.toNanos();
 	}
 
+	/**
+	 * Advances the version of a value without changing it, as a label on a Lease does.
+	 */
+	void touch(LockKey key) {
+		Stored stored = stored(key);
+		if (stored.exists()) {
+			write(new Swap(key, stored, stored.value()));
+		}
+	}
+
 	int watches() {
 		return this.watches.values().stream().mapToInt(List::size).sum();
 	}
