@@ -69,8 +69,27 @@ final class KubernetesRecords implements RecordStore {
 				return Outcome.rejected(get(call, swap.key()));
 			}
 			Json lease = body(response);
-			return new Outcome(true, (swap.next() != null) ? written(lease) : Stored.NONE);
+			if (swap.next() != null) {
+				return new Outcome(true, written(lease));
+			}
+			completeDeletion(call, swap, lease);
+			return new Outcome(true, Stored.NONE);
 		});
+	}
+
+	/**
+	 * A finalizer would keep the Lease, which still names the holder that has released
+	 * it. An update removes the finalizer, and with it the Lease.
+	 */
+	private void completeDeletion(Call call, Swap removal, Json deleted) {
+		Json lease = deleted;
+		while (!lease.at("metadata", "finalizers").elements().isEmpty()
+				&& lease.text("metadata", "uid").equals(deleted.text("metadata", "uid"))) {
+			String path = this.leases.path(removal.key());
+			Swap update = new Swap(removal.key(), Leases.stored(lease), removal.seen().value());
+			boolean changed = call.send("PUT", path, this.leases.body(update)).is(ApiResponse.CONFLICT);
+			lease = changed ? call.send("GET", path, null).json() : Json.MISSING;
+		}
 	}
 
 	/**

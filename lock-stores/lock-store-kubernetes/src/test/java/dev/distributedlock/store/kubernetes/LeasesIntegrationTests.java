@@ -209,6 +209,16 @@ class LeasesIntegrationTests {
 		assertThat(holders()).isEmpty();
 	}
 
+	@Test
+	void finalizerDoesNotKeepAReleasedLock() {
+		long first = token(this.store, "a");
+		assertThat(join(this.store.renew(KEY, "a", first, Account.PATIENCE))).isTrue();
+		patch("'finalizers':['example.com/backup']");
+		assertThat(join(this.store.release(KEY, "a", first))).isTrue();
+		assertThat(holders()).isEmpty();
+		assertThat(token(this.store, "b")).isGreaterThan(first);
+	}
+
 	private void patch(String metadata) {
 		assertThat(cluster.call("PATCH", this.leases.path(KEY), "{'metadata':{" + metadata + "}}").statusCode())
 			.isEqualTo(200);
