@@ -60,6 +60,12 @@ public record FencingToken(String lockName, LockKey key, long value) {
 	 */
 	private static final long LARGEST = 1L << 53;
 
+	/**
+	 * The exception: versions of 19 digits, as in some Kubernetes clusters, give tokens
+	 * from this value up to twice as much. Times in nanoseconds are lower until 2043.
+	 */
+	private static final long OF_LARGE_VERSIONS = 1L << 61;
+
 	public FencingToken {
 		Objects.requireNonNull(lockName, "'lockName' must not be null");
 		Objects.requireNonNull(key, "'key' must not be null");
@@ -73,9 +79,9 @@ public record FencingToken(String lockName, LockKey key, long value) {
 	 * is an error: accepting it would make the guard reject all legitimate holders.
 	 */
 	static FencingToken presented(LockRequest lock, long value) {
-		if (value > LARGEST) {
+		if (value > LARGEST && (value < OF_LARGE_VERSIONS || value >= 2 * OF_LARGE_VERSIONS)) {
 			throw new IllegalArgumentException("The fencing token " + value + " for a lock named '" + lock.name()
-					+ "' is larger than any that a store issues. The caller must send the token from its lease");
+					+ "' is outside the ranges that stores issue. The caller must send the token from its lease");
 		}
 		return new FencingToken(lock.name(), lock.key(), value);
 	}

@@ -96,6 +96,16 @@ class FencingTokenTests {
 	}
 
 	@Test
+	void remoteTokenOfALargeVersionIsAcceptedButATimeInNanosecondsIsNot() {
+		List<Long> checked = new ArrayList<>();
+		FencingGuard guard = (token) -> checked.add(token.value());
+		guard.check(LockRequest.of("stock", "tea"), 4_101_591_209_400_008_704L);
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> guard.check(LockRequest.of("stock", "tea"), 1_798_000_000_000_000_000L));
+		assertThat(checked).containsExactly(4_101_591_209_400_008_704L);
+	}
+
+	@Test
 	void guardChecksAllTokensOfTheThread() {
 		List<FencingToken> checked = new ArrayList<>();
 		FencingGuard guard = checked::add;
