@@ -1135,6 +1135,7 @@ public interface dev.distributedlock.store.record.RecordStore extends java.lang.
   public default int batchSize(dev.distributedlock.store.record.RecordStore$Swap$Type);
   public default int batchWindow();
   public default java.util.Optional<dev.distributedlock.store.record.WaitingRoom> waitingRoom();
+  public default java.util.concurrent.CompletionStage<java.lang.Long> recentVersion();
   public default java.util.concurrent.CompletionStage<java.util.Map<dev.distributedlock.LockKey, dev.distributedlock.store.record.RecordStore$Outcome>> swapAll(java.util.List<dev.distributedlock.store.record.RecordStore$Swap>);
   public default java.util.concurrent.CompletionStage<java.util.Map<java.lang.String, dev.distributedlock.store.record.RecordStore$Stored>> listAfter(java.lang.String, int);
   public default void close();

@@ -16,14 +16,23 @@
 package dev.distributedlock.testsupport;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import org.awaitility.Awaitility;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * etcd, Debian's package {@code etcd-server}. An installed server runs on the loopback
@@ -178,6 +187,51 @@ public final class EtcdServer extends TestServer {
 		 */
 		public void kill(int member) {
 			this.members.get(member).kill();
+		}
+
+		/**
+		 * Restarts a cluster of one member at a higher revision. All keys are kept.
+		 * @param revision the revision from which the server continues
+		 */
+		public void jumpTo(long revision) {
+			try {
+				Matcher written = Pattern.compile("\"revision\":\"(\\d+)")
+					.matcher(post("kv/put", "{\"key\":\"eA==\"}"));
+				assertThat(written.find()).isTrue();
+				// Commits the write to the database file.
+				post("maintenance/defragment", "{}");
+				kill(0);
+				// etcd continues after the highest revision in that file.
+				Path file = this.members.get(0).folder().resolve("data/member/snap/db");
+				String content = Files.readString(file, StandardCharsets.ISO_8859_1);
+				long last = Long.parseLong(written.group(1));
+				for (int i = 0; content.contains(storedRevision(last + i)); i++) {
+					content = content.replace(storedRevision(last + i), storedRevision(revision + i));
+				}
+				Files.writeString(file, content, StandardCharsets.ISO_8859_1);
+			}
+			catch (IOException ex) {
+				throw new UncheckedIOException(ex);
+			}
+			start(0);
+			awaitHealthy(this.urls.get(0));
+		}
+
+		private static String storedRevision(long revision) {
+			return new String(ByteBuffer.allocate(17).putLong(revision).put((byte) '_').array(),
+					StandardCharsets.ISO_8859_1);
+		}
+
+		private String post(String path, String json) throws IOException {
+			HttpURLConnection connection = (HttpURLConnection) URI.create(this.urls.get(0) + "/v3/" + path)
+				.toURL()
+				.openConnection();
+			connection.setReadTimeout(60_000);
+			connection.setDoOutput(true);
+			connection.getOutputStream().write(json.getBytes(StandardCharsets.UTF_8));
+			try (InputStream response = connection.getInputStream()) {
+				return new String(response.readAllBytes(), StandardCharsets.UTF_8);
+			}
 		}
 
 		@Override

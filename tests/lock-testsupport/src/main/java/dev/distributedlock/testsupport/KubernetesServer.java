@@ -318,6 +318,20 @@ public final class KubernetesServer extends TestServer {
 			this.process.signal(signal);
 		}
 
+		/**
+		 * Continues at a higher {@code resourceVersion}. All objects are kept.
+		 * @param version the version from which the cluster counts
+		 */
+		public void jumpTo(long version) {
+			this.etcd.jumpTo(version);
+			String namespace = "{'metadata':{'generateName':'jump-'}}";
+			Awaitility.await("the API server writes at the version " + version)
+				.atMost(PATIENCE)
+				.ignoreExceptions()
+				.until(() -> Long
+					.parseLong(field(create("/api/v1/namespaces", namespace), "resourceVersion")) >= version);
+		}
+
 		/** Kills the API server. Its etcd continues. */
 		public void kill() {
 			this.process.kill();

@@ -50,6 +50,9 @@ final class KubernetesRecords implements RecordStore {
 	/** Whether the verbs have been checked, and no request was forbidden since. */
 	private volatile boolean permitted;
 
+	/** The version of the last listing, which the sweep keeps up to date. */
+	private volatile String listedVersion = "";
+
 	KubernetesRecords(ApiServer server, Leases leases) {
 		this.server = server;
 		this.leases = leases;
@@ -129,6 +132,7 @@ final class KubernetesRecords implements RecordStore {
 			do {
 				Json page = body(call.send("GET", this.leases.selection() + "&limit=" + PAGE + "&continue="
 						+ URLEncoder.encode(next, StandardCharsets.UTF_8), null));
+				this.listedVersion = page.text("metadata", "resourceVersion");
 				for (Json lease : page.at("items").elements()) {
 					LockKey key = this.leases.key(lease);
 					if (key != null && key.value().startsWith(start) && found.size() < limit) {
@@ -153,6 +157,23 @@ final class KubernetesRecords implements RecordStore {
 			Swap creation = new Swap(LockKey.of("probe", UUID.randomUUID()), Stored.NONE, "");
 			body(call.send("POST", this.leases.path() + "?dryRun=All", this.leases.body(creation)));
 			return Map.of("namespace", this.leases.namespace());
+		});
+	}
+
+	/** A dry run has no version, but even an empty listing has one. */
+	@Override
+	public CompletionStage<Long> recentVersion() {
+		return this.server.call(/* urgent= */ false, (call) -> {
+			if (this.listedVersion.isEmpty()) {
+				ApiResponse response = call.send("GET", this.leases.selection() + "&limit=1", null);
+				// Whether a missing verb fails the probe is decided by the access
+				// reviews.
+				if (response.is(ApiResponse.FORBIDDEN)) {
+					return 0L;
+				}
+				this.listedVersion = response.body().text("metadata", "resourceVersion");
+			}
+			return Leases.version(this.listedVersion);
 		});
 	}
 

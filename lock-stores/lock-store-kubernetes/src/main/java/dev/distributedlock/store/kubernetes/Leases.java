@@ -68,6 +68,8 @@ record Leases(String namespace, String prefix) {
 
 	private static final int SHOWN_HOLDERS = 3;
 
+	private static final int SHOWN_VERSION = 40;
+
 	/** Returns the path of all Leases of the namespace. */
 	String path() {
 		return "/apis/coordination.k8s.io/v1/namespaces/" + this.namespace + "/leases";
@@ -145,14 +147,22 @@ record Leases(String namespace, String prefix) {
 	 * name can preserve it.
 	 */
 	static Stored stored(Json lease) {
-		String version = lease.text("metadata", "resourceVersion");
 		String uid = lease.text("metadata", "uid");
-		if (!version.matches("[1-9]\\d{0,14}") || uid.isEmpty()) {
-			throw LockStoreException.nonRetryable("The Kubernetes API server returned no Lease with a uid and a "
-					+ "resourceVersion of up to 15 digits, from which fencing tokens are derived");
+		if (uid.isEmpty()) {
+			throw LockStoreException.nonRetryable("The Kubernetes API server returned no Lease with a uid");
 		}
-		return new Stored(Long.parseLong(version), lease.text("metadata", "annotations", RECORD),
-				uid + ' ' + lease.text("metadata", "annotations", NAME));
+		return new Stored(version(lease.text("metadata", "resourceVersion")),
+				lease.text("metadata", "annotations", RECORD), uid + ' ' + lease.text("metadata", "annotations", NAME));
+	}
+
+	/** Returns the number in a {@code resourceVersion}. */
+	static long version(String text) {
+		if (!text.matches("[1-9]\\d{0,18}") || Long.parseUnsignedLong(text) < 0) {
+			throw LockStoreException.nonRetryable("The Kubernetes API server returned the resourceVersion '"
+					+ text.substring(0, Math.min(text.length(), SHOWN_VERSION)) + "', which cannot be used for fencing "
+					+ "tokens: they need a positive number below 2^63. Use another store");
+		}
+		return Long.parseLong(text);
 	}
 
 }

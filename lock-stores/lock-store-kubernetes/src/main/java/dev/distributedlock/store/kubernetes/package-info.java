@@ -25,7 +25,9 @@
  * Kubernetes never expires a Lease, and {@code spec.holderIdentity} is only written for
  * display.</li>
  * <li><b>Token</b>: 1024 times the {@code resourceVersion}, which is the revision of the
- * cluster's etcd.</li>
+ * cluster's etcd. From 2<sup>51</sup> on, each further version adds one token. The probe
+ * fails if the version is not a number, or exceeds about 2.3 &times;
+ * 10<sup>18</sup>.</li>
  * </ul>
  * <b>Not guaranteed:</b> tokens decrease in a new cluster, and after etcd is restored
  * from a snapshot. Set a token offset in that case. There is no mutual exclusion between

@@ -72,6 +72,8 @@ public class RecordLockStore implements LockStore {
 
 	private final RecordCalls calls;
 
+	private final RecordTokens tokens;
+
 	private final StoreListeners listeners = new StoreListeners();
 
 	private final LockCache locks;
@@ -116,6 +118,7 @@ public class RecordLockStore implements LockStore {
 			.commandTimeout(timeout)
 			.build();
 		this.calls = new RecordCalls(store, timeout, timeline, wall, new ClockSkewDetector());
+		this.tokens = tokens;
 		this.locks = new LockCache(this.address, this.calls, tokens, this.listeners);
 	}
 
@@ -132,7 +135,7 @@ public class RecordLockStore implements LockStore {
 	@Override
 	public final CompletionStage<AcquireResult> acquire(AcquireCommand attempt) {
 		RecordCommand<RecordDecision> command = new RecordCommand<>(Kind.ATTEMPT, attempt.owner(),
-				(lock, time) -> lock.acquire(attempt, this.address, time));
+				(lock, time) -> lock.acquire(this.tokens.fit(attempt), this.address, time));
 		return this.locks.use(attempt.key(),
 				(lock) -> lock.send(command, attempt).thenApply((decided) -> lock.respond(attempt, decided)));
 	}
@@ -140,7 +143,7 @@ public class RecordLockStore implements LockStore {
 	@Override
 	public final CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
 		RecordCommand<RecordDecision> command = new RecordCommand<>(Kind.URGENT, next.owner(),
-				(lock, time) -> lock.exchange(previous, token, next, this.address, time));
+				(lock, time) -> lock.exchange(previous, token, this.tokens.fit(next), this.address, time));
 		return this.locks.use(next.key(), (lock) -> lock.send(command, next)
 			.thenApply((decided) -> new Exchange(decided.result().released(), lock.respond(next, decided))));
 	}
@@ -197,7 +200,12 @@ public class RecordLockStore implements LockStore {
 
 	@Override
 	public final CompletionStage<Map<String, Object>> probe() {
-		return this.locks.whileOpen(() -> this.calls.send(RecordStore::probe).thenApply(this::withClockSkew));
+		return this.locks.whileOpen(() -> this.calls.send(RecordStore::probe)
+			.thenCompose((details) -> checkVersion().thenApply((checked) -> withClockSkew(details))));
+	}
+
+	private CompletionStage<Void> checkVersion() {
+		return this.calls.send(RecordStore::recentVersion).thenAccept(this.tokens::observe);
 	}
 
 	private Map<String, Object> withClockSkew(Map<String, Object> details) {

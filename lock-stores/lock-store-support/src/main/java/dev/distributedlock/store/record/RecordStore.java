@@ -33,10 +33,11 @@ import org.jspecify.annotations.Nullable;
  * which are ASCII text, and does not need to expire them.
  * <p>
  * <strong>Versions.</strong> Each write of a key has a larger version than all earlier
- * ones, even after its value was removed. Fencing tokens are 1024 times a version, which
- * must therefore stay below 2<sup>51</sup>. A server-wide revision is a good version; a
- * counter that restarts with each value is not. A version may also advance while the
- * value stays the same.
+ * ones, even after its value was removed. Fencing tokens are 1024 times a version below
+ * 2<sup>51</sup>. Each further version, up to 2.3 &times; 10<sup>18</sup>, adds one
+ * token, which leaves none for hand-overs within an instance. A server-wide revision is a
+ * good version; a counter that restarts with each value is not. A version may also
+ * advance while the value stays the same.
  * <p>
  * <strong>Calls.</strong> One thread calls all methods, so none may block;
  * {@link dev.distributedlock.store.BlockingCalls} adapts drivers that do. Stages may
@@ -122,6 +123,15 @@ public interface RecordStore extends AutoCloseable {
 	 * @return details for operators, without secrets
 	 */
 	CompletionStage<Map<String, Object>> probe();
+
+	/**
+	 * Returns a version that the server has recently reached, so that a probe fails if it
+	 * is too large for fencing tokens. Optional. Called after each {@link #probe}.
+	 * @return the version; by default 0, which means that it is unknown
+	 */
+	default CompletionStage<Long> recentVersion() {
+		return CompletableFuture.completedStage(0L);
+	}
 
 	/**
 	 * Returns how many writes of one type {@link #swapAll} accepts. Optional. The

@@ -165,6 +165,12 @@ final class RecordWriter {
 		}
 	}
 
+	/** Returns whether only its tokens have kept the record from being removed. */
+	private boolean needsCatchUp() {
+		return this.seen.owners().isEmpty() && !this.seen.hasOpenRoom()
+				&& this.tokens.allowCatchUp(this.seen.stored(), this.seen.lock());
+	}
+
 	/** Remembers a value unless a later one is known. */
 	private RecordSnapshot remember(Stored stored) {
 		RecordSnapshot shown = parse(stored);
@@ -175,6 +181,7 @@ final class RecordWriter {
 	}
 
 	private RecordSnapshot parse(Stored stored) {
+		this.tokens.observe(stored.version());
 		return this.seen.then(stored, this.calls.now(), this.calls.skewDetector(), this.grants);
 	}
 
@@ -243,8 +250,9 @@ final class RecordWriter {
 					confirmed.put(command.owner, command.kind);
 				}
 			}
-			boolean removes = lock.isFree(now.micros()) && RecordWriter.this.tokens.allowRemoval(seen.stored(), lock);
-			if (!removes && !lock.isChanged() && confirmed.isEmpty()) {
+			boolean free = lock.isFree(now.micros());
+			boolean removes = free && RecordWriter.this.tokens.allowRemoval(seen.stored(), lock);
+			if (!removes && !(free && needsCatchUp()) && !lock.isChanged() && confirmed.isEmpty()) {
 				return null;
 			}
 			Division division = RecordWriter.this.tickets.divide(lock, seen);
@@ -366,6 +374,9 @@ final class RecordWriter {
 				RecordWriter.this.readers.retain(written.owners());
 				RecordWriter.this.tickets.observe(written, /* current= */ true);
 				confirm(written);
+				if (RecordWriter.this.round == null && needsCatchUp()) {
+					new Round().send();
+				}
 			}
 			else {
 				take(outcome.stored());

@@ -17,6 +17,7 @@ package dev.distributedlock.store.record;
 
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
@@ -27,7 +28,8 @@ import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.record.SimulatedCallers.Instance;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -82,8 +84,9 @@ class OwnGrantsTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 3, LockRequest.SHARED })
-	void contendedLockIsNeverLost(int maxHolders) {
+	@MethodSource("modesAndVersions")
+	void contendedLockIsNeverLost(int maxHolders, long version) {
+		this.world.revision = version;
 		this.world.delay = () -> Duration.ofMillis(1 + this.world.random.nextInt(10));
 		this.world.every(Duration.ofMillis(150).toNanos(), () -> this.world.touch(KEY));
 		SimulatedCallers callers = new SimulatedCallers(this.world);
@@ -97,6 +100,12 @@ class OwnGrantsTests {
 		assertThat(callers.violations).isEmpty();
 		assertThat(callers.failures).isZero();
 		assertThat(callers.served).hasSizeGreaterThan(100);
+	}
+
+	static Stream<Arguments> modesAndVersions() {
+		return Stream.of(1, 3, LockRequest.SHARED)
+			.flatMap((maxHolders) -> Stream.of(0L, 1_798_000_000_000_000_000L)
+				.map((version) -> Arguments.of(maxHolders, version)));
 	}
 
 }

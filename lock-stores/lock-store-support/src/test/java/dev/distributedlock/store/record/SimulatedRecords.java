@@ -109,6 +109,12 @@ final class SimulatedRecords implements Timeline {
 	/** The tickets of the open rooms, by their owners. */
 	final Map<String, Map<String, Ticket>> tickets = new HashMap<>();
 
+	/** The version of the last write. */
+	long revision;
+
+	/** The token offset of instances that start later. */
+	long tokenOffset;
+
 	int requests;
 
 	int listings;
@@ -129,8 +135,6 @@ final class SimulatedRecords implements Timeline {
 	private long busyUntil;
 
 	private long numbers;
-
-	private long revision;
 
 	SimulatedRecords(long seed) {
 		this.random = new Random(seed);
@@ -194,8 +198,8 @@ final class SimulatedRecords implements Timeline {
 	/** Starts an instance whose wall clock is ahead by a time. */
 	LockStore instance(Duration ahead) {
 		Instant origin = Instant.parse("2027-01-01T00:00:00Z").plus(ahead);
-		return new RecordLockStore("simulated", new Client(), StoreTraits.builder(), new RecordTokens(0), this,
-				() -> origin.plusNanos(this.now));
+		return new RecordLockStore("simulated", new Client(), StoreTraits.builder(), new RecordTokens(this.tokenOffset),
+				this, () -> origin.plusNanos(this.now));
 	}
 
 	private void transmit(Runnable arrival) {

@@ -98,6 +98,11 @@ public final class KubernetesLockStoreAutoConfiguration {
 					+ Guides.URL
 					+ "reference/stores/kubernetes.md#permissions has both. Check that the pod sets 'serviceAccountName'.";
 		}
+		if (Causes.mention(failure, "for fencing tokens")) {
+			return "Lower 'distributed-lock.kubernetes.token-offset' if it is set. Otherwise, choose another store "
+					+ "in 'distributed-lock.store'. " + Guides.URL
+					+ "reference/stores/kubernetes.md#resource-versions has the limits.";
+		}
 		if (Causes.find(failure, SSLException.class) != null) {
 			return "Set 'distributed-lock.kubernetes.ssl-bundle' to an SSL bundle that trusts the CA of the cluster, "
 					+ "and use a host in 'distributed-lock.kubernetes.url' that the server's certificate names.";
