@@ -51,12 +51,20 @@ record ConsulResponse(int status, String body, long index) {
 		if (reply.isDone() || (!denied && (reply.status == 404 || reply.status == 409))) {
 			return reply;
 		}
-		String text = reply.problem().isEmpty() ? reply.body : reply.problem();
-		String reason = text.substring(0, Math.min(text.length(), 200)).strip();
 		throw new LockStoreException(
-				"Consul responded with " + reply.status + " (" + reason + ')'
+				"Consul responded with " + reply.status + " (" + reply.reason() + ')'
 						+ (denied ? ": check the ACL token and its rules" : ""),
 				null, /* retryable= */ !denied && reply.status >= 429);
+	}
+
+	/**
+	 * Returns the reason for a failure. Newer servers quote the key, which is removed.
+	 */
+	String reason() {
+		String text = problem().isEmpty() ? this.body : problem();
+		return text.substring(0, Math.min(text.length(), 200))
+			.replaceAll("( on \"(?:[^\"]*/)?)[^\"]*", "$1...")
+			.strip();
 	}
 
 	boolean isDone() {

@@ -66,6 +66,13 @@ class ConsulResponseTests {
 	}
 
 	@Test
+	void reasonForADenialNamesThePrefixButNotTheKey() {
+		String denial = "Permission denied: anonymous token lacks permission 'key:write' on \"shop/lock/";
+		assertThat(answer(403, denial + "orders,alice\"").reason()).isEqualTo(denial + "...\"");
+		assertThat(answer(403, denial + "alice".repeat(100) + '"').reason()).isEqualTo(denial + "...");
+	}
+
+	@Test
 	void reasonForAFailedTransactionIsRead() {
 		String body = "{\"Results\":null,\"Errors\":[{\"OpIndex\":0,\"What\":\"index is stale: \\\"x\\\"\"}],\"Index\":0}";
 		assertThat(answer(409, body).problem()).isEqualTo("index is stale: \"x\"");
