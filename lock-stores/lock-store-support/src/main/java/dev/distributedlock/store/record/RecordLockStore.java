@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  * An instance counts a lease from when it first saw it, so wall clocks may differ by up
  * to 15 minutes. A holder detects a revocation at its next renewal. In the background,
  * the instance observes the records of other instances, removes those of dead ones, and
- * logs a warning if their clocks disagree with its own.
+ * logs a warning if it cannot, or if their clocks disagree with its own.
  * <p>
  * Thread-safe.
  */

@@ -18,9 +18,10 @@ package dev.distributedlock.store.record;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Queue;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -34,6 +35,7 @@ import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.record.RecordSnapshot.Now;
 import dev.distributedlock.store.record.RecordStore.Stored;
 import dev.distributedlock.store.record.RecordStore.Swap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Observes the records of other instances in the background, and removes those of dead
@@ -57,18 +59,25 @@ final class Sweeper {
 
 	static final int PAGE = 1_000;
 
+	/** A sweep ends after this many refusals. Fewer may concern single keys. */
+	private static final int MAX_REFUSALS = 10;
+
 	/** Is read to measure a round trip. It does not matter whether it exists. */
 	private static final LockKey ANY_KEY = LockKey.of("round-trip");
 
 	private final ListingPause pause = new ListingPause();
 
+	private final SweepFailures failures = new SweepFailures();
+
 	private final RecordCalls calls;
 
 	private final Function<LockKey, CachedLock> locks;
 
-	private final Queue<Supplier<CompletionStage<?>>> steps = new ArrayDeque<>();
+	private final Deque<Supplier<CompletionStage<?>>> steps = new ArrayDeque<>();
 
 	private boolean busy;
+
+	private boolean closed;
 
 	/** The number of periods until the next listing. */
 	private long skipped;
@@ -78,6 +87,9 @@ final class Sweeper {
 
 	/** The number of the current pass through all pages. */
 	private long pass = 2;
+
+	/** The pass at whose start each record that failed has been tried again. */
+	private long retriedInPass;
 
 	/** All keys that existed at {@link #listedAt}, if {@link #complete}. */
 	private Set<String> listed = Set.of();
@@ -102,47 +114,72 @@ final class Sweeper {
 		if (this.busy) {
 			return;
 		}
-		if (!this.calls.store().expiresValues() && --this.skipped <= 0) {
-			this.steps.add(this::list);
+		Sweep sweep = new Sweep(!this.calls.store().expiresValues() && --this.skipped <= 0);
+		if (sweep.lists) {
+			this.steps.add(() -> list(sweep.roundTrip));
 		}
 		Now now = this.calls.now();
 		known.stream()
 			.filter((lock) -> isToBeRead(lock, now))
 			.limit(PAGE)
 			.forEach((lock) -> this.steps.add(() -> read(lock)));
-		next();
+		if (this.steps.isEmpty()) {
+			return;
+		}
+		if (this.failures.isFailing() || (sweep.lists && this.pause.needsRoundTrip())) {
+			this.steps.addFirst(() -> measureRoundTrip(sweep));
+		}
+		next(sweep);
 	}
 
-	private void next() {
-		Supplier<CompletionStage<?>> step = this.steps.poll();
+	private void next(Sweep sweep) {
+		Supplier<CompletionStage<?>> step = this.closed ? null : this.steps.poll();
 		this.busy = step != null;
-		if (step != null) {
-			CompletionStage<?> ignored = CompletableFuture.completedStage(step)
-				.thenCompose((begun) -> begun.get().thenApply((done) -> true))
-				.whenCompleteAsync((done, failure) -> {
+		if (step == null) {
+			report(sweep);
+			return;
+		}
+		CompletionStage<?> ignored = CompletableFuture.completedStage(step)
+			.thenCompose((begun) -> begun.get().thenApply((done) -> true))
+			.whenCompleteAsync((done, failure) -> {
+				if (failure != null) {
+					sweep.failure = Objects.requireNonNullElse(sweep.failure, failure);
 					// The next sweep does the rest.
-					if (failure != null) {
+					if (!RecordCalls.isRefusal(failure) || ++sweep.refusals >= MAX_REFUSALS) {
 						this.steps.clear();
 					}
-					next();
-				}, this.calls);
+				}
+				next(sweep);
+			}, this.calls);
+	}
+
+	private void report(Sweep sweep) {
+		if (this.closed) {
+			return;
+		}
+		if (sweep.failure != null) {
+			this.failures.failed(sweep.failure, sweep.responsive);
+		}
+		else if (this.calls.store().expiresValues() || (sweep.lists && this.pass >= this.retriedInPass)) {
+			this.failures.succeeded();
 		}
 	}
 
 	void close() {
+		this.closed = true;
 		this.steps.clear();
 	}
 
-	private CompletionStage<?> list() {
-		if (!this.pause.needsRoundTrip()) {
-			return list(0);
-		}
+	private CompletionStage<?> measureRoundTrip(Sweep sweep) {
 		long start = this.calls.timeline().nanos();
 		return this.calls.send((store) -> store.read(ANY_KEY))
 			// A client that may not read the key has still got a response.
 			.exceptionallyCompose((failure) -> RecordCalls.isRefusal(failure)
 					? CompletableFuture.completedStage(Stored.NONE) : CompletableFuture.failedStage(failure))
-			.thenCompose((stored) -> list(this.calls.timeline().nanos() - start));
+			.thenRun(() -> {
+				sweep.responsive = true;
+				sweep.roundTrip = this.calls.timeline().nanos() - start;
+			});
 	}
 
 	private CompletionStage<Map<String, Stored>> list(long roundTrip) {
@@ -200,7 +237,7 @@ final class Sweeper {
 		if (!isToBeRead(lock, this.calls.now())) {
 			return CompletableFuture.completedStage(lock);
 		}
-		return this.calls.send((store) -> store.read(lock.key)).thenCompose((stored) -> {
+		return sendForRecord((store) -> store.read(lock.key)).thenCompose((stored) -> {
 			observe(lock, stored);
 			return remove(lock).thenApply((removed) -> lock);
 		});
@@ -211,7 +248,16 @@ final class Sweeper {
 		if (removal == null) {
 			return CompletableFuture.completedStage(lock);
 		}
-		return this.calls.send((store) -> store.swap(removal)).thenAccept((outcome) -> observe(lock, outcome.stored()));
+		return sendForRecord((store) -> store.swap(removal)).thenAccept((outcome) -> observe(lock, outcome.stored()));
+	}
+
+	private <T> CompletionStage<T> sendForRecord(Function<RecordStore, CompletionStage<T>> request) {
+		return this.calls.send(request).whenComplete((response, failure) -> {
+			if (failure != null) {
+				// The success of other pages does not show that this failure has ended.
+				this.retriedInPass = this.pass + 2;
+			}
+		});
 	}
 
 	private static void observe(CachedLock lock, Stored stored) {
@@ -222,6 +268,28 @@ final class Sweeper {
 			// A record in another format must not abort every sweep.
 			lock.writer.observe(Stored.NONE);
 		}
+	}
+
+	/** What is known about the steps of one period. */
+	private static final class Sweep {
+
+		private final boolean lists;
+
+		/** Whether the store has responded to the read of {@link #ANY_KEY}. */
+		private boolean responsive;
+
+		/** The duration of that read, 0 if there was none. */
+		private long roundTrip;
+
+		/** The first failure. */
+		private @Nullable Throwable failure;
+
+		private int refusals;
+
+		Sweep(boolean lists) {
+			this.lists = lists;
+		}
+
 	}
 
 }

@@ -51,6 +51,7 @@ import dev.distributedlock.store.record.WaitingRoom.Ticket;
 import dev.distributedlock.store.record.WaitingRoom.Transition;
 import dev.distributedlock.store.record.WaitingRoom.View;
 import dev.distributedlock.store.record.WaitingRoom.Visit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A server of records, its network and its instances, on one thread and in virtual time.
@@ -84,6 +85,9 @@ final class SimulatedRecords implements Timeline {
 
 	/** The additional time for a listing. */
 	Duration timePerListing = Duration.ZERO;
+
+	/** The exception with which listings fail. */
+	@Nullable RuntimeException listingFailure;
 
 	/** Whether the request with a number never arrives. */
 	IntPredicate hangs = (number) -> false;
@@ -387,6 +391,9 @@ final class SimulatedRecords implements Timeline {
 		@Override
 		public CompletionStage<Map<String, Stored>> list(String start, int limit) {
 			SimulatedRecords.this.listings++;
+			if (SimulatedRecords.this.listingFailure != null) {
+				return CompletableFuture.failedStage(SimulatedRecords.this.listingFailure);
+			}
 			return request(SimulatedRecords.this.timePerListing, () -> {
 				Map<String, Stored> found = new TreeMap<>(SimulatedRecords.this.values);
 				found.keySet().removeIf((key) -> !key.startsWith(start));
