@@ -16,6 +16,7 @@
 package dev.distributedlock.store.zookeeper;
 
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.concurrent.Futures;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.jspecify.annotations.Nullable;
@@ -41,9 +42,14 @@ final class ZooKeeperFailure {
 		return LockStoreException.retryable("ZooKeeper is not connected (" + cause.getMessage() + ')', cause);
 	}
 
-	static LockStoreException tooManyToList(int locks) {
-		return LockStoreException.nonRetryable("ZooKeeper has " + locks + " lock nodes, too many to list. "
-				+ "Raise the system property jute.maxbuffer of this application");
+	static LockStoreException tooManyToList(int locks, String problem, int limit) {
+		return LockStoreException.nonRetryable("A listing of the " + locks + " lock nodes in ZooKeeper " + problem
+				+ ", and the client accepts " + limit + " bytes. "
+				+ "Next step: raise the system property jute.maxbuffer of this application");
+	}
+
+	static boolean isConnectionLoss(Throwable failure) {
+		return Futures.unwrap(failure).getCause() instanceof KeeperException.ConnectionLossException;
 	}
 
 	private static boolean isRetryable(@Nullable Code code) {

@@ -86,24 +86,19 @@ final class ZooKeeperNodes {
 				(code, asked, context, acl, state) -> response.read(code, () -> acl), null));
 	}
 
-	/**
-	 * Returns the names of the children of a node.
-	 * @param count their number
-	 * @param nameBytes the assumed length of a name in the response
-	 */
-	CompletionStage<@Nullable List<String>> children(String path, int count, int nameBytes) {
-		return send((client, response) -> {
-			int maxResponseSize = client.getClientConfig()
-				.getInt(ZKConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
-			// The client closes its connection when it receives a longer response.
-			if (count > maxResponseSize / nameBytes) {
-				response.completeExceptionally(ZooKeeperFailure.tooManyToList(count));
-			}
-			else {
-				client.getChildren(path, false, (code, asked, context, names) -> response.read(code, () -> names),
-						null);
-			}
-		});
+	/** Returns the names of the children of a node. */
+	CompletionStage<@Nullable List<String>> children(String path) {
+		return send((client, response) -> client.getChildren(path, false,
+				(code, asked, context, names) -> response.read(code, () -> names), null));
+	}
+
+	/** Returns the size of a response above which the client closes its connection. */
+	CompletionStage<Integer> maxResponseBytes() {
+		return this
+			.<Integer>send((client,
+					response) -> response.complete(client.getClientConfig()
+						.getInt(ZKConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT)))
+			.thenApply(Objects::requireNonNull);
 	}
 
 	/**

@@ -86,8 +86,7 @@ final class ZooKeeperRecords implements RecordStore, WaitingRoom {
 		Write write = new Write(swap, this.home.node(swap.key().value()));
 		return this.home.acl().thenCompose((acl) -> transact(write, change, acl)).thenCompose((result) -> {
 			if (result.code() == Code.OK) {
-				return CompletableFuture.completedStage(
-						new Outcome(true, (swap.next() != null) ? write.stored(result.written().get(0)) : Stored.NONE));
+				return CompletableFuture.completedStage(written(write, result.written().iterator()));
 			}
 			if (result.code() == Code.NONODE && !swap.seen().exists()) {
 				this.home.forget();
@@ -146,15 +145,21 @@ final class ZooKeeperRecords implements RecordStore, WaitingRoom {
 					? CompletableFuture.completedStage(written(writes, result)) : rejected(swaps));
 	}
 
-	private static Map<LockKey, Outcome> written(List<Write> writes, Transaction result) {
+	private Map<LockKey, Outcome> written(List<Write> writes, Transaction result) {
 		Map<LockKey, Outcome> outcomes = new HashMap<>();
 		Iterator<Stat> states = result.written().iterator();
 		for (Write write : writes) {
-			Swap swap = write.swap();
-			outcomes.put(swap.key(),
-					new Outcome(true, (swap.next() != null) ? write.stored(states.next()) : Stored.NONE));
+			outcomes.put(write.swap().key(), written(write, states));
 		}
 		return outcomes;
+	}
+
+	private Outcome written(Write write, Iterator<Stat> states) {
+		Swap swap = write.swap();
+		if (!swap.seen().exists()) {
+			this.home.created(swap.key().value());
+		}
+		return new Outcome(true, (swap.next() != null) ? write.stored(states.next()) : Stored.NONE);
 	}
 
 	/**

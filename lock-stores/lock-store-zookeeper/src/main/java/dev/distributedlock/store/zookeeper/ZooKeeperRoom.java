@@ -69,7 +69,7 @@ final class ZooKeeperRoom {
 	CompletionStage<List<String>> names() {
 		// A client's commands are processed in order.
 		return this.nodes.sync(this.room)
-			.thenCombine(this.nodes.children(this.room, 0, 1),
+			.thenCombine(this.nodes.children(this.room),
 					(synced, names) -> Objects.requireNonNullElse(names, List.<String>of())
 						.stream()
 						.sorted(Comparator.comparing((name) -> name.substring(name.indexOf('.') + 1)))

@@ -16,10 +16,8 @@
 package dev.distributedlock.store.zookeeper;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.record.StoredNames;
@@ -48,8 +46,7 @@ final class ZooKeeperRoot {
 	/** The same node, as the servers know it. */
 	private final String path;
 
-	/** The assumed length of a name in a response: the longest length seen so far. */
-	private final AtomicInteger nameBytes = new AtomicInteger(50);
+	private final ZooKeeperListing listing;
 
 	private volatile @Nullable List<ACL> acl;
 
@@ -58,22 +55,24 @@ final class ZooKeeperRoot {
 		this.nodes = nodes;
 		this.parent = root + "/locks";
 		this.path = ZKPaths.fixForNamespace(client.getNamespace(), this.parent);
+		this.listing = new ZooKeeperListing(nodes, this.path);
 	}
 
 	/** Returns the path of a lock's node. */
 	String node(String key) {
 		String name = StoredNames.escape(key);
-		this.nameBytes.accumulateAndGet(Integer.BYTES + name.length(), Math::max);
+		this.listing.seen(name);
 		return this.path + '/' + name;
+	}
+
+	/** Records that this instance has created the node of a lock. */
+	void created(String key) {
+		this.listing.created(StoredNames.escape(key));
 	}
 
 	/** Returns the names of all lock nodes. */
 	CompletionStage<List<String>> names() {
-		return this.nodes.sync(this.path)
-			.thenCompose((synced) -> this.nodes.read(this.path))
-			.thenCompose((node) -> this.nodes.children(this.path, (node != null) ? node.state().getNumChildren() : 0,
-					this.nameBytes.get()))
-			.thenApply((names) -> Objects.requireNonNullElse(names, List.of()));
+		return this.listing.names();
 	}
 
 	/** Writes the parent, which requires a majority and write permission. */
@@ -81,14 +80,18 @@ final class ZooKeeperRoot {
 		return acl().thenCompose((exists) -> write());
 	}
 
+	/** Rewrites the data of the parent, which is a {@link ListingSize}. */
 	private CompletionStage<Stat> write() {
-		return this.nodes.write(List.of(Op.setData(this.path, new byte[0], -1))).thenApply((result) -> {
-			if (result.code() != Code.OK) {
-				forget();
-				throw ZooKeeperFailure.of(result.code().intValue());
-			}
-			return result.written().get(0);
-		});
+		return this.nodes.read(this.path)
+			.thenApply((node) -> ListingSize.parse((node != null) ? node.data() : "").toData())
+			.thenCompose((data) -> this.nodes.write(List.of(Op.setData(this.path, data, -1))))
+			.thenApply((result) -> {
+				if (result.code() != Code.OK) {
+					forget();
+					throw ZooKeeperFailure.of(result.code().intValue());
+				}
+				return result.written().get(0);
+			});
 	}
 
 	/** Ensures that the parent exists, and returns the ACL for the nodes below it. */

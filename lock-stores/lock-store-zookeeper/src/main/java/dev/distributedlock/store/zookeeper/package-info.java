@@ -19,7 +19,9 @@
  * {@code <root>/<key-prefix>/locks/<key>} contains the
  * {@linkplain dev.distributedlock.store.record.RecordLockStore record} of a lock while
  * the lock is held or has waiters. Its child {@code room} is the
- * {@linkplain dev.distributedlock.store.record.WaitingRoom waiting room}.
+ * {@linkplain dev.distributedlock.store.record.WaitingRoom waiting room}. The data of
+ * {@code locks} is an estimate of the size of a listing, because a response that exceeds
+ * {@code jute.maxbuffer} would disconnect the client.
  * <ul>
  * <li><b>Exclusion</b>: a transaction writes only if the node has not been recreated and
  * still has the expected data version.</li>
