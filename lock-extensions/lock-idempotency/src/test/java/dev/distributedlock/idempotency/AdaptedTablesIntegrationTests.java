@@ -18,7 +18,6 @@ package dev.distributedlock.idempotency;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -220,9 +219,9 @@ class AdaptedTablesIntegrationTests {
 					.withMessageContaining("unique key");
 				assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> shop.pay("k"))
 					.withMessageContaining("unique");
-				assertThatIllegalStateException()
-					.isThrownBy(() -> List.of(2, 1).forEach((token) -> shop.write("k", token)))
+				assertThatIllegalStateException().isThrownBy(() -> shop.write("k", 2))
 					.withMessageContaining("unique key");
+				assertThat(this.schema.admin().queryForList("select fence from distributed_lock_fence")).isEmpty();
 			});
 	}
 

@@ -36,6 +36,8 @@ import org.springframework.dao.IncorrectResultSizeDataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Rejects stale holders by tracking the largest token of each lock in a table. The table
@@ -68,7 +70,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * {@code delete from distributed_lock_fence where written_at < …}.
  * <p>
  * This class is thread-safe. It does not create the table; see {@code schema-*.sql} in
- * this package.
+ * this package. Unless startup has checked the key of the table, the first transaction
+ * does so before it commits, and is rolled back if the key is missing.
  */
 public final class JdbcFencingGuard implements FencingGuard {
 
@@ -83,6 +86,8 @@ public final class JdbcFencingGuard implements FencingGuard {
 
 	// Not synchronized, because every thread determines the same value.
 	private volatile @Nullable FenceStatements statements;
+
+	private volatile boolean keyVerified;
 
 	/**
 	 * Creates a guard that uses the table {@value #DEFAULT_TABLE}.
@@ -136,6 +141,48 @@ public final class JdbcFencingGuard implements FencingGuard {
 					+ "If you have its predecessor 'lock_fence', rename that instead: "
 					+ "with an empty table, stale holders can write", ex);
 		}
+		// In PostgreSQL, the statement itself fails without the key.
+		if (!this.keyVerified && statements.family() != FenceStatements.Family.POSTGRESQL) {
+			verifyKeyBeforeCommit();
+		}
+	}
+
+	/**
+	 * Runs last: in MySQL, a query would establish the snapshot before the transaction
+	 * has all of its locks.
+	 */
+	private void verifyKeyBeforeCommit() {
+		if (!TransactionSynchronizationManager.isSynchronizationActive()) {
+			verifyKeyInTransaction();
+			return;
+		}
+		TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+			@Override
+			public void beforeCommit(boolean readOnly) {
+				verifyKeyInTransaction();
+			}
+
+		});
+	}
+
+	private void verifyKeyInTransaction() {
+		if (this.keyVerified) {
+			return;
+		}
+		this.jdbc.execute((ConnectionCallback<Boolean>) (connection) -> {
+			try {
+				key().verify(connection);
+				return true;
+			}
+			catch (SQLException ex) {
+				if (UniqueKey.UNFIT_TABLE.equals(ex.getSQLState())) {
+					throw missingKey(ex);
+				}
+				throw ex;
+			}
+		});
+		this.keyVerified = true;
 	}
 
 	/**
@@ -147,6 +194,7 @@ public final class JdbcFencingGuard implements FencingGuard {
 	public void verifyKey() throws SQLException {
 		try (Connection connection = Objects.requireNonNull(this.jdbc.getDataSource()).getConnection()) {
 			key().verify(connection);
+			this.keyVerified = true;
 			if (!connection.getAutoCommit()) {
 				connection.rollback();
 			}
