@@ -559,6 +559,7 @@ public final class dev.distributedlock.fencing.FencingToken extends java.lang.Re
 public final class dev.distributedlock.fencing.jdbc.JdbcFencingGuard implements dev.distributedlock.fencing.FencingGuard {
   public dev.distributedlock.fencing.jdbc.JdbcFencingGuard(javax.sql.DataSource);
   public dev.distributedlock.fencing.jdbc.JdbcFencingGuard(javax.sql.DataSource, java.lang.String);
+  public javax.sql.DataSource dataSource();
   public static final java.lang.String DEFAULT_TABLE = "distributed_lock_fence";
   public void check(dev.distributedlock.fencing.FencingToken);
   public void verifyKey() throws java.sql.SQLException;

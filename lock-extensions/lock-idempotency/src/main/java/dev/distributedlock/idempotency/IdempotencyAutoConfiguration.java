@@ -118,9 +118,7 @@ public final class IdempotencyAutoConfiguration {
 		DataSource dataSource = database.dataSource();
 		ResultTable results = new ResultTable(
 				DatabaseSchema.configuredTable(properties.schema(), TABLE_PROPERTY, idempotency.table()), dataSource);
-		if (database.atStartup() == StartupDatabase.AVAILABLE) {
-			prepare(results, database, properties);
-		}
+		database.prepare(() -> prepare(results, database, properties));
 		Databases databases = (database.atStartup() == StartupDatabase.NONE) ? Databases.NO_DEFAULT
 				: ApplicationDataSource.isRouting(dataSource) ? Databases.DEFAULT_AND_OTHERS : Databases.ONE;
 		List<Outcomes> all = outcomes.stream().toList();

@@ -15,18 +15,6 @@
  */
 package dev.distributedlock.autoconfigure.store;
 
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.util.Locale;
-
-import javax.sql.DataSource;
-
-import dev.distributedlock.internal.Causes;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-import org.springframework.core.env.PropertyResolver;
-
 /**
  * What the application's data source leads to at startup, when tables are created and
  * checked.
@@ -36,57 +24,13 @@ public enum StartupDatabase {
 	/** A database that accepts connections. */
 	AVAILABLE,
 
+	/** A database for which startup has stopped waiting, but which may still respond. */
+	PENDING,
+
 	/** A database that is unavailable, which the application tolerates. */
 	UNAVAILABLE,
 
 	/** No database, because a routing data source needs a tenant. */
-	NONE;
-
-	private static final Logger logger = LoggerFactory.getLogger(StartupDatabase.class);
-
-	/**
-	 * Connects to the database, and logs if that is not possible.
-	 * @param source the data source
-	 * @param feature what needs the database
-	 * @param properties has {@code fail-fast} for JDBC, or else for the configured store
-	 * @return the result
-	 * @throws StoreStartupException if the database is unavailable, with
-	 * {@code fail-fast}
-	 */
-	public static StartupDatabase probe(DataSource source, String feature, PropertyResolver properties) {
-		try (Connection connection = source.getConnection()) {
-			// A lazy connection chooses its target only now.
-			connection.getMetaData();
-			return AVAILABLE;
-		}
-		catch (SQLException | RuntimeException ex) {
-			if (!isOfDatabase(ex)) {
-				logger.info("The data source has no default database ({}), so tables for {} are neither created nor "
-						+ "checked at startup", ex.getMessage(), feature);
-				return NONE;
-			}
-			String store = properties.getProperty("distributed-lock.store", ConditionalOnLockStore.DEFAULT)
-				.trim()
-				.toLowerCase(Locale.ROOT);
-			if (properties.getProperty("distributed-lock.jdbc.fail-fast", Boolean.class,
-					properties.getProperty("distributed-lock." + store + ".fail-fast", Boolean.class, true))) {
-				throw new StoreStartupException(
-						"The application's database, which is needed for " + feature + ", is unavailable: "
-								+ ex.getMessage(),
-						"Check the data source. To start without the database, set 'distributed-lock.jdbc.fail-fast' to false.",
-						ex);
-			}
-			logger.warn("The database is unavailable ({}), so tables for {} are not created before the next startup",
-					ex.getMessage(), feature);
-			return UNAVAILABLE;
-		}
-	}
-
-	/** Drivers set an SQLSTATE, and pools use a subclass for their timeouts. */
-	private static boolean isOfDatabase(Exception failure) {
-		SQLException sql = Causes.find(failure, SQLException.class);
-		return sql != null
-				&& (sql.getSQLState() != null || sql.getCause() != null || sql.getClass() != SQLException.class);
-	}
+	NONE
 
 }

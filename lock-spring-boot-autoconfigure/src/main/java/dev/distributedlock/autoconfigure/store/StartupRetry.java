@@ -52,10 +52,10 @@ public final class StartupRetry {
 	 */
 
 	/** Ends the retries if other threads keep loading classes. */
-	private static final Duration LIMIT = Duration.ofMinutes(2);
+	static final Duration LIMIT = Duration.ofMinutes(2);
 
 	/** Reporting a failure also loads a few classes. */
-	private static final int MIN_CLASSES = 10;
+	static final int MIN_CLASSES = 10;
 
 	/**
 	 * A timeout of this length, as for JDBC, already allows for a slow start. Such an
@@ -189,7 +189,7 @@ public final class StartupRetry {
 				failure.getCause());
 	}
 
-	private static long loadedClasses() {
+	static long loadedClasses() {
 		try {
 			return ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
 		}

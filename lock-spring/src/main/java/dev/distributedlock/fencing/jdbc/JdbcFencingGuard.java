@@ -186,13 +186,23 @@ public final class JdbcFencingGuard implements FencingGuard {
 	}
 
 	/**
+	 * Returns the data source.
+	 * @return the data source of the protected transactions
+	 * @hidden
+	 */
+	@Internal
+	public DataSource dataSource() {
+		return Objects.requireNonNull(this.jdbc.getDataSource());
+	}
+
+	/**
 	 * Checks the key of the table, outside of a transaction.
 	 * @throws SQLException if the key is missing, or the database failed
 	 * @hidden
 	 */
 	@Internal
 	public void verifyKey() throws SQLException {
-		try (Connection connection = Objects.requireNonNull(this.jdbc.getDataSource()).getConnection()) {
+		try (Connection connection = dataSource().getConnection()) {
 			key().verify(connection);
 			this.keyVerified = true;
 			if (!connection.getAutoCommit()) {

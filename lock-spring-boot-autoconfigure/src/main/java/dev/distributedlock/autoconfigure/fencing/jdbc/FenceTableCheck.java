@@ -18,6 +18,7 @@ package dev.distributedlock.autoconfigure.fencing.jdbc;
 import java.sql.SQLException;
 
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import dev.distributedlock.autoconfigure.store.TableChecks;
 import dev.distributedlock.fencing.jdbc.JdbcFencingGuard;
 import dev.distributedlock.internal.jdbc.UniqueKey;
 import org.slf4j.Logger;
@@ -36,8 +37,11 @@ final class FenceTableCheck implements SmartInitializingSingleton {
 
 	private final ConfigurableListableBeanFactory beans;
 
-	FenceTableCheck(ConfigurableListableBeanFactory beans) {
+	private final TableChecks checks;
+
+	FenceTableCheck(ConfigurableListableBeanFactory beans, TableChecks checks) {
 		this.beans = beans;
+		this.checks = checks;
 	}
 
 	@Override
@@ -45,7 +49,7 @@ final class FenceTableCheck implements SmartInitializingSingleton {
 		for (String name : this.beans.getBeanNamesForType(JdbcFencingGuard.class, false, false)) {
 			if (this.beans.getDependentBeans(name).length > 0
 					&& this.beans.getSingleton(name) instanceof JdbcFencingGuard guard) {
-				check(guard);
+				this.checks.attempt(guard.dataSource(), "fencing", () -> check(guard));
 			}
 		}
 	}
@@ -59,8 +63,7 @@ final class FenceTableCheck implements SmartInitializingSingleton {
 				throw new StoreStartupException("The fencing guard cannot reject stale holders. " + ex.getMessage(),
 						"Repair the table; see " + UniqueKey.GUIDE, ex);
 			}
-			// The database may be down, or need a tenant. The guard itself detects a
-			// second row.
+			// The guard repeats the check when it is first used.
 			logger.info("Could not verify the table of the fencing guard: {}", ex.getMessage());
 		}
 	}

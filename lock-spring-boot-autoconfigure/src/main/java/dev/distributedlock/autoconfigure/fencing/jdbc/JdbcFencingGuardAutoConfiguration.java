@@ -21,7 +21,9 @@ import java.util.List;
 import javax.sql.DataSource;
 
 import dev.distributedlock.autoconfigure.settings.DatabaseSchema;
+import dev.distributedlock.autoconfigure.store.StartupChecksConfiguration;
 import dev.distributedlock.autoconfigure.store.StartupDatabase;
+import dev.distributedlock.autoconfigure.store.TableChecks;
 import dev.distributedlock.autoconfigure.store.TableCreation;
 import dev.distributedlock.fencing.jdbc.JdbcFencingGuard;
 
@@ -42,6 +44,7 @@ import org.springframework.boot.sql.init.DatabaseInitializationSettings;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.Resource;
 import org.springframework.core.type.AnnotatedTypeMetadata;
@@ -58,6 +61,7 @@ import org.springframework.util.StringUtils;
 @ConditionalOnClass({ JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class })
 @ConditionalOnSingleCandidate(DataSource.class)
 @EnableConfigurationProperties(JdbcFencingGuardProperties.class)
+@Import(StartupChecksConfiguration.class)
 public final class JdbcFencingGuardAutoConfiguration {
 
 	@Bean("dev.distributedlock.jdbcFencingGuard")
@@ -68,8 +72,8 @@ public final class JdbcFencingGuardAutoConfiguration {
 	}
 
 	@Bean("dev.distributedlock.fenceTableCheck")
-	FenceTableCheck distributedLockFenceTableCheck(ConfigurableListableBeanFactory beans) {
-		return new FenceTableCheck(beans);
+	FenceTableCheck distributedLockFenceTableCheck(ConfigurableListableBeanFactory beans, TableChecks checks) {
+		return new FenceTableCheck(beans, checks);
 	}
 
 	static String qualified(String table, Environment environment) {
@@ -80,27 +84,39 @@ public final class JdbcFencingGuardAutoConfiguration {
 	@Bean("dev.distributedlock.fencingSchemaInitializer")
 	@Conditional(OnSchemaInitialization.class)
 	DataSourceScriptDatabaseInitializer distributedLockFencingSchemaInitializer(DataSource dataSource,
-			JdbcFencingGuardProperties properties, Environment environment) {
-		return initializer(dataSource, properties, environment);
+			JdbcFencingGuardProperties properties, TableChecks checks, Environment environment) {
+		return initializer(dataSource, properties, checks, environment);
 	}
 
 	static DataSourceScriptDatabaseInitializer initializer(DataSource dataSource, JdbcFencingGuardProperties properties,
-			Environment environment) {
+			TableChecks checks, Environment environment) {
 		String table = qualified(properties.table(), environment);
-		PlatformPlaceholderDatabaseDriverResolver platforms = new PlatformPlaceholderDatabaseDriverResolver();
 		DatabaseInitializationSettings settings = new DatabaseInitializationSettings();
-		if ((properties.initializeSchema() == DatabaseInitializationMode.EMBEDDED
-				&& !EmbeddedDatabaseConnection.isEmbedded(dataSource))
-				|| StartupDatabase.probe(dataSource, "fencing", environment) != StartupDatabase.AVAILABLE) {
-			settings.setMode(DatabaseInitializationMode.NEVER);
-			return new DataSourceScriptDatabaseInitializer(dataSource, settings);
-		}
-		settings.setSchemaLocations(StringUtils.hasText(properties.platform())
-				? platforms.resolveAll(properties.platform(), properties.script())
-				: platforms.resolveAll(dataSource, properties.script()));
-		settings.setMode(properties.initializeSchema());
+		settings.setMode(DatabaseInitializationMode.ALWAYS);
 		settings.setContinueOnError(properties.continueOnError());
 		return new DataSourceScriptDatabaseInitializer(dataSource, settings) {
+
+			@Override
+			public boolean initializeDatabase() {
+				StartupDatabase database = (properties.initializeSchema() == DatabaseInitializationMode.ALWAYS)
+						? checks.require(dataSource, "fencing", this::create)
+						: checks.attempt(dataSource, "fencing", this::createIfEmbedded);
+				return database == StartupDatabase.AVAILABLE;
+			}
+
+			private void createIfEmbedded() {
+				if (EmbeddedDatabaseConnection.isEmbedded(dataSource)) {
+					create();
+				}
+			}
+
+			private void create() {
+				PlatformPlaceholderDatabaseDriverResolver platforms = new PlatformPlaceholderDatabaseDriverResolver();
+				settings.setSchemaLocations(StringUtils.hasText(properties.platform())
+						? platforms.resolveAll(properties.platform(), properties.script())
+						: platforms.resolveAll(dataSource, properties.script()));
+				super.initializeDatabase();
+			}
 
 			@Override
 			protected void runScripts(Scripts scripts) {

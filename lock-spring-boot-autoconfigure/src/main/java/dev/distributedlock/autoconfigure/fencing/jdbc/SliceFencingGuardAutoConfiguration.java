@@ -17,6 +17,8 @@ package dev.distributedlock.autoconfigure.fencing.jdbc;
 
 import javax.sql.DataSource;
 
+import dev.distributedlock.autoconfigure.store.StartupChecksConfiguration;
+import dev.distributedlock.autoconfigure.store.TableChecks;
 import dev.distributedlock.fencing.FencingGuard;
 import dev.distributedlock.fencing.jdbc.JdbcFencingGuard;
 
@@ -29,6 +31,7 @@ import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -44,6 +47,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @ConditionalOnClass({ JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class })
 @ConditionalOnSingleCandidate(DataSource.class)
 @EnableConfigurationProperties(JdbcFencingGuardProperties.class)
+@Import(StartupChecksConfiguration.class)
 final class SliceFencingGuardAutoConfiguration {
 
 	@Bean("dev.distributedlock.jdbcFencingGuard")
@@ -51,9 +55,10 @@ final class SliceFencingGuardAutoConfiguration {
 	@DependsOnDatabaseInitialization
 	@Lazy
 	JdbcFencingGuard distributedLockJdbcFencingGuard(DataSource dataSource, JdbcFencingGuardProperties properties,
-			Environment environment) {
+			TableChecks checks, Environment environment) {
 		if (properties.initializeSchema() != DatabaseInitializationMode.NEVER) {
-			JdbcFencingGuardAutoConfiguration.initializer(dataSource, properties, environment).initializeDatabase();
+			JdbcFencingGuardAutoConfiguration.initializer(dataSource, properties, checks, environment)
+				.initializeDatabase();
 		}
 		return new JdbcFencingGuard(dataSource,
 				JdbcFencingGuardAutoConfiguration.qualified(properties.table(), environment));

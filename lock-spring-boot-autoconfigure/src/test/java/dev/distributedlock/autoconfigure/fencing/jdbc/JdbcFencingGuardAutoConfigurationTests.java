@@ -25,7 +25,10 @@ import javax.sql.DataSource;
 import dev.distributedlock.fencing.FencingToken;
 import dev.distributedlock.fencing.jdbc.JdbcFencingGuard;
 import dev.distributedlock.testsupport.FixedLease;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -167,6 +170,26 @@ class JdbcFencingGuardAutoConfigurationTests {
 	}
 
 	@Test
+	void guardAloneRequiresTheDatabaseOnlyIfFailFastIsSet() {
+		ApplicationContextRunner down = this.contexts.withPropertyValues(INITIALIZE + "embedded")
+			.withBean(Stock.class)
+			.withBean(DataSource.class, () -> new DriverManagerDataSource("jdbc:h2:mem:missing;IFEXISTS=TRUE"));
+		down.run((context) -> assertThat(context).hasNotFailed());
+		down.withPropertyValues(INITIALIZE + "never", "distributed-lock.jdbc.fail-fast=true")
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining("is unavailable"));
+	}
+
+	@Test
+	@Tag("merge")
+	@Timeout(value = 25, threadMode = ThreadMode.SEPARATE_THREAD)
+	void guardDoesNotWaitAsLongAsThePool() {
+		this.contexts.withBean(Stock.class)
+			.withPropertyValues("spring.datasource.url=jdbc:h2:mem:missing;IFEXISTS=TRUE",
+					"spring.datasource.hikari.initialization-fail-timeout=-1")
+			.run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	@Test
 	void sliceRunsTheScriptOnlyIfItNeedsTheGuard() {
 		ApplicationContextRunner slice = new ApplicationContextRunner().withPropertyValues(INITIALIZE + "always")
 			.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class,
@@ -184,6 +207,9 @@ class JdbcFencingGuardAutoConfigurationTests {
 		new TransactionTemplate(context.getBean(PlatformTransactionManager.class))
 			.executeWithoutResult((status) -> context.getBean(JdbcFencingGuard.class)
 				.check(FencingToken.of(FixedLease.of("stock", "tea", 7))));
+	}
+
+	record Stock(JdbcFencingGuard guard) {
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -102,6 +102,16 @@ public final class ApplicationDataSource {
 				&& proxy.getTargetDataSource() != null && isRouting(proxy.getTargetDataSource()));
 	}
 
+	/** Returns the URL of a pool, which may hide its other settings. */
+	static @Nullable String urlOf(DataSource source) {
+		if (source instanceof DelegatingDataSource proxy && proxy.getTargetDataSource() != null) {
+			return urlOf(proxy.getTargetDataSource());
+		}
+		BeanWrapperImpl pool = new BeanWrapperImpl(source);
+		return (pool.isReadableProperty("url") && pool.getPropertyValue("url") instanceof String url
+				&& url.startsWith("jdbc:")) ? url : null;
+	}
+
 	/**
 	 * Uses a data source as the store's threads would. A routing data source is used on a
 	 * new thread, as this one may have a tenant that differs between instances.

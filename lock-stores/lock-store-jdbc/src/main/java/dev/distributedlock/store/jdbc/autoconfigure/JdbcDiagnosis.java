@@ -59,6 +59,16 @@ final class JdbcDiagnosis {
 				StringUtils.capitalize(nextStep) + "." + otherDataSource(connections, failure) + WAY_OUT, failure);
 	}
 
+	/** The store cannot be created without its dialect, whatever 'fail-fast' says. */
+	static StoreStartupException undetected(LockDataSource connections, Throwable failure) {
+		StoreStartupException unavailable = unavailable(connections, failure);
+		return new StoreStartupException(String.valueOf(unavailable.getMessage()),
+				unavailable.action() + System.lineSeparator()
+						+ "If the JDBC URL is hidden or does not name the database product, starting without the "
+						+ "database also requires 'distributed-lock.jdbc.dialect'.",
+				failure);
+	}
+
 	private static String otherDataSource(LockDataSource connections, Throwable failure) {
 		DataSource application = connections.application();
 		if (application == null) {

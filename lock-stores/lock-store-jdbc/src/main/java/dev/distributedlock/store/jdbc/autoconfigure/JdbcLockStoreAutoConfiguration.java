@@ -16,7 +16,6 @@
 package dev.distributedlock.store.jdbc.autoconfigure;
 
 import java.time.Duration;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 import javax.sql.DataSource;
@@ -25,9 +24,9 @@ import dev.distributedlock.LockStoreException;
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.store.ConditionalOnLockStore;
 import dev.distributedlock.autoconfigure.store.ConfiguredValues;
+import dev.distributedlock.autoconfigure.store.DatabaseWait;
+import dev.distributedlock.autoconfigure.store.StartupChecksConfiguration;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
-import dev.distributedlock.autoconfigure.store.StoreProbe;
-import dev.distributedlock.autoconfigure.store.StoreStartupException;
 import dev.distributedlock.store.jdbc.JdbcLockStore;
 import dev.distributedlock.store.jdbc.JdbcLockStoreOptions;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +43,7 @@ import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -65,12 +65,10 @@ import org.springframework.util.StringUtils;
 		EmbeddedDatabaseConnection.class, DependsOnDatabaseInitialization.class })
 @ConditionalOnLockStore(JdbcLockStore.NAME)
 @EnableConfigurationProperties({ DistributedLockProperties.class, JdbcLockStoreProperties.class })
+@Import(StartupChecksConfiguration.class)
 public final class JdbcLockStoreAutoConfiguration {
 
 	private static final String STORE = "dev.distributedlock.store";
-
-	/** How long startup waits for a database that it does not require. */
-	private static final Duration SHORT_WAIT = Duration.ofSeconds(5);
 
 	@Bean("dev.distributedlock.dataSource")
 	@Lazy
@@ -130,40 +128,17 @@ public final class JdbcLockStoreAutoConfiguration {
 	@Lazy
 	@DependsOnDatabaseInitialization
 	JdbcLockStore distributedLockStore(LockDataSource dataSource, DistributedLockProperties properties,
-			JdbcLockStoreProperties jdbcProperties, Environment environment) {
-		boolean failFast = jdbcProperties.failFast();
+			JdbcLockStoreProperties jdbcProperties, DatabaseWait wait, Environment environment) {
 		JdbcLockStoreOptions options = options(properties, jdbcProperties, dataSource);
-		String target = dataSource.description();
 		JdbcLockStore store;
 		try {
 			store = new JdbcLockStore(dataSource.source(), options);
 		}
 		catch (LockStoreException ex) {
-			throw JdbcDiagnosis.unavailable(dataSource, ex);
+			throw JdbcDiagnosis.undetected(dataSource, ex);
 		}
-		BiFunction<String, Throwable, StoreStartupException> diagnosis = (address, failure) -> JdbcDiagnosis
-			.unavailable(dataSource, failure);
-		StoreProbe.prepare(store, () -> {
-			if (jdbcProperties.createsTables(dataSource.source())) {
-				store.createTable();
-			}
-		}, target, failFast, diagnosis);
-		StoreProbe.check(store, target, failFast, LockDataSource.FIRST_RESPONSE_TIMEOUT.plus(options.commandTimeout()),
-				diagnosis);
-		LocationCheck location = new LocationCheck(dataSource, options.table(), failFast, environment);
-		// Even without fail-fast, the first call should find an open connection.
-		if (!failFast && StoreProbe.problem(store, SHORT_WAIT) != null) {
-			location.skip("the store is not available yet");
-			return store;
-		}
-		try {
-			location.run();
-			return store;
-		}
-		catch (StoreStartupException ex) {
-			store.close();
-			throw ex;
-		}
+		new JdbcStoreStartup(store, options, dataSource, jdbcProperties, wait, environment).run();
+		return store;
 	}
 
 	@Bean("dev.distributedlock.jdbcStoreLifecycle")
@@ -173,7 +148,9 @@ public final class JdbcLockStoreAutoConfiguration {
 
 	/** Determined from the JDBC URL, as the database need not be available. */
 	private static @Nullable String dialectOf(LockDataSource dataSource) {
-		DatabaseDriver driver = DatabaseDriver.fromJdbcUrl(dataSource.url());
+		DataSource application = dataSource.application();
+		DatabaseDriver driver = DatabaseDriver.fromJdbcUrl((dataSource.url() != null || application == null)
+				? dataSource.url() : ApplicationDataSource.urlOf(application));
 		return switch (driver) {
 			case POSTGRESQL, MYSQL, MARIADB, H2, SQLSERVER, ORACLE -> driver.getId();
 			// The dialect is then detected from the connection, for example behind a

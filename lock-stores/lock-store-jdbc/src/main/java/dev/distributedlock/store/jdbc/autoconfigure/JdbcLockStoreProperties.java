@@ -34,7 +34,9 @@ import org.springframework.boot.sql.init.DatabaseInitializationMode;
  *
  * @param failFast whether the application fails to start if the database cannot be used.
  * When disabled, it starts and reports the store as down, and locks work as soon as the
- * database is available.
+ * database is available. Startup waits up to 30 seconds for the database, or 5 seconds
+ * when disabled. Also applies to the tables of fencing guards, idempotent methods and
+ * transaction-scoped locks.
  * @param dataSource name of the DataSource bean, for an application that has several
  * @param url JDBC URL of a separate database for the store, or of the database of an
  * application that has no DataSource bean, for example because it uses R2DBC

@@ -48,12 +48,15 @@ final class JdbcTransactionLocking implements TransactionLocking {
 	 * Checks the database that the data source leads to at startup.
 	 * @param create whether a missing table is created
 	 */
-	void checkDefaultDatabase(boolean create) throws SQLException {
+	void checkDefaultDatabase(boolean create) {
 		try (Connection connection = this.database.dataSource().getConnection()) {
 			this.database.check(connection, this.table, (same) -> TransactionLocks.of(same, this.table, create));
 			if (!connection.getAutoCommit()) {
 				connection.rollback();
 			}
+		}
+		catch (SQLException ex) {
+			throw JdbcDiagnosis.noTransactionLocks(ex);
 		}
 	}
 

@@ -15,8 +15,8 @@
  */
 package dev.distributedlock.store.jdbc.autoconfigure;
 
+import java.sql.SQLException;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
 
 import javax.sql.DataSource;
 
@@ -71,7 +71,7 @@ final class LocationCheck {
 	}
 
 	/**
-	 * Runs the check.
+	 * Runs the check. The current thread must have no tenant, like those of the store.
 	 * @throws StoreStartupException if the locks are elsewhere
 	 */
 	void run() {
@@ -84,11 +84,10 @@ final class LocationCheck {
 		boolean mayAlternate = !(application instanceof AbstractDriverBasedDataSource);
 		LocationProbe probe;
 		try {
-			probe = ApplicationDataSource.withoutTenant(application,
-					() -> LocationProbe.run(this.connections.source(), application, mayAlternate, this.table));
+			probe = LocationProbe.run(this.connections.source(), application, mayAlternate, this.table);
 		}
-		catch (ExecutionException ex) {
-			skip(String.valueOf(ex.getCause()));
+		catch (SQLException | RuntimeException ex) {
+			skip(ex.toString());
 			return;
 		}
 		if (probe.outcome() == Outcome.SAME) {

@@ -20,10 +20,12 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import javax.sql.DataSource;
 
 import dev.distributedlock.autoconfigure.store.StartupDatabase;
+import dev.distributedlock.autoconfigure.store.TableChecks;
 import dev.distributedlock.store.jdbc.ServerChecks;
 import dev.distributedlock.store.jdbc.TransactionLocks;
 import dev.distributedlock.transaction.DataSourceTransactions;
@@ -43,7 +45,11 @@ public final class TransactionDatabase {
 
 	private static final String SHARDING = "org.apache.shardingsphere.driver.jdbc.core.connection.ShardingSphereConnection";
 
+	private static final String FEATURE = "@Idempotent or locks with inTransaction = true";
+
 	private final DataSource dataSource;
+
+	private final TableChecks checks;
 
 	private final StartupDatabase atStartup;
 
@@ -60,16 +66,19 @@ public final class TransactionDatabase {
 	 * Checks the database that a data source leads to at startup, if there is one.
 	 * @param dataSource the data source, as transaction managers know it
 	 */
-	TransactionDatabase(DataSource dataSource, StartupDatabase atStartup) throws SQLException {
+	TransactionDatabase(DataSource dataSource, TableChecks checks) {
 		this.dataSource = dataSource;
-		this.atStartup = atStartup;
-		boolean autoCommit = atStartup == StartupDatabase.AVAILABLE && inspectDefault();
-		this.transactions = (atStartup == StartupDatabase.UNAVAILABLE) ? new DataSourceTransactions(dataSource)
-				: new DataSourceTransactions(dataSource, () -> autoCommit);
+		this.checks = checks;
+		AtomicBoolean autoCommit = new AtomicBoolean();
+		this.atStartup = checks.require(dataSource, FEATURE, () -> autoCommit.set(inspectDefault()));
+		this.transactions = switch (this.atStartup) {
+			case AVAILABLE, NONE -> new DataSourceTransactions(dataSource, autoCommit::get);
+			case PENDING, UNAVAILABLE -> new DataSourceTransactions(dataSource);
+		};
 	}
 
 	/** Returns whether connections are in auto-commit mode outside of transactions. */
-	private boolean inspectDefault() throws SQLException {
+	private boolean inspectDefault() {
 		try (Connection connection = this.dataSource.getConnection()) {
 			inspect(connection);
 			ServerChecks.warnOfSilence(connection);
@@ -77,6 +86,9 @@ public final class TransactionDatabase {
 				connection.rollback();
 			}
 			return connection.getAutoCommit();
+		}
+		catch (SQLException ex) {
+			throw JdbcDiagnosis.unsupportedInTransactions(ex);
 		}
 	}
 
@@ -102,10 +114,21 @@ public final class TransactionDatabase {
 
 	/**
 	 * Returns what the data source led to at startup.
-	 * @return whether tables can be created and checked
+	 * @return whether there is a default database
 	 */
 	public StartupDatabase atStartup() {
 		return this.atStartup;
+	}
+
+	/**
+	 * Creates and checks tables at startup, unless the database is known to be
+	 * unavailable, or there is none.
+	 * @param tables creates and checks the tables, on any thread
+	 */
+	public void prepare(Runnable tables) {
+		if (this.atStartup == StartupDatabase.AVAILABLE || this.atStartup == StartupDatabase.PENDING) {
+			this.checks.require(this.dataSource, FEATURE, tables);
+		}
 	}
 
 	/**

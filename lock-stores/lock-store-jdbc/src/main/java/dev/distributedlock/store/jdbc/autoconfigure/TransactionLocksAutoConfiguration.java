@@ -15,12 +15,11 @@
  */
 package dev.distributedlock.store.jdbc.autoconfigure;
 
-import java.sql.SQLException;
-
 import javax.sql.DataSource;
 
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
-import dev.distributedlock.autoconfigure.store.StartupDatabase;
+import dev.distributedlock.autoconfigure.store.StartupChecksConfiguration;
+import dev.distributedlock.autoconfigure.store.TableChecks;
 import dev.distributedlock.interceptor.call.TransactionLocking;
 import dev.distributedlock.store.jdbc.TransactionLocks;
 
@@ -34,8 +33,8 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
@@ -49,21 +48,15 @@ import org.springframework.jdbc.core.JdbcTemplate;
 		EmbeddedDatabaseConnection.class, DependsOnDatabaseInitialization.class })
 @ConditionalOnBean(DataSource.class)
 @EnableConfigurationProperties(JdbcLockStoreProperties.class)
+@Import(StartupChecksConfiguration.class)
 public final class TransactionLocksAutoConfiguration {
 
 	@Bean("dev.distributedlock.transactionDatabase")
 	@Lazy
 	@DependsOnDatabaseInitialization
 	TransactionDatabase distributedLockTransactionDatabase(ObjectProvider<DataSource> dataSources,
-			ListableBeanFactory beans, JdbcLockStoreProperties properties, Environment environment) {
-		DataSource dataSource = ApplicationDataSource.ofTransactions(dataSources, beans, properties);
-		try {
-			return new TransactionDatabase(dataSource,
-					StartupDatabase.probe(dataSource, "@Idempotent or locks with inTransaction = true", environment));
-		}
-		catch (SQLException ex) {
-			throw JdbcDiagnosis.unsupportedInTransactions(ex);
-		}
+			ListableBeanFactory beans, JdbcLockStoreProperties properties, TableChecks checks) {
+		return new TransactionDatabase(ApplicationDataSource.ofTransactions(dataSources, beans, properties), checks);
 	}
 
 	@Bean("dev.distributedlock.transactionLocking")
@@ -73,15 +66,8 @@ public final class TransactionLocksAutoConfiguration {
 			JdbcLockStoreProperties properties) {
 		JdbcTransactionLocking locking = new JdbcTransactionLocking(database,
 				properties.qualified(TransactionLocks.DEFAULT_TABLE));
-		try {
-			if (database.atStartup() == StartupDatabase.AVAILABLE) {
-				locking.checkDefaultDatabase(properties.createsTables(database.dataSource()));
-			}
-			return locking;
-		}
-		catch (SQLException ex) {
-			throw JdbcDiagnosis.noTransactionLocks(ex);
-		}
+		database.prepare(() -> locking.checkDefaultDatabase(properties.createsTables(database.dataSource())));
+		return locking;
 	}
 
 }
