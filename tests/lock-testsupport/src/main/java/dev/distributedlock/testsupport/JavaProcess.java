@@ -61,11 +61,26 @@ public final class JavaProcess implements AutoCloseable {
 	 * @return the process
 	 */
 	public static JavaProcess start(Path directory, String name, int megabytes, Class<?> main, List<String> arguments) {
+		return start(directory, name, List.of("-Xmx" + megabytes + "m"), main, arguments);
+	}
+
+	/**
+	 * Starts a process with options for its JVM.
+	 * @param directory the directory for its output
+	 * @param name the name of the process, unique in the directory
+	 * @param options the options
+	 * @param main its main class
+	 * @param arguments its arguments
+	 * @return the process
+	 */
+	public static JavaProcess start(Path directory, String name, List<String> options, Class<?> main,
+			List<String> arguments) {
 		Path output = directory.resolve(name);
 		Path errors = directory.resolve(name + ".log");
 		List<String> command = new ArrayList<>(
-				List.of(System.getProperty("java.home") + "/bin/java", "-Xmx" + megabytes + "m", "-XX:+UseSerialGC",
-						"-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), main.getName()));
+				List.of(System.getProperty("java.home") + "/bin/java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+		command.addAll(options);
+		command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
 		command.addAll(arguments);
 		try {
 			return new JavaProcess(name, output, errors,
