@@ -24,7 +24,8 @@
  * written only if the row version has not changed. In PostgreSQL, MySQL and MariaDB,
  * commands that wait for a worker share one read and one multi-row write, and two more
  * statements check their conditions themselves while a lock is held exclusively: one
- * changes the queue, and one passes the lock to an exclusive waiter.</li>
+ * changes the queue, and one passes the lock to an exclusive waiter. After a conflict on
+ * a shared lock, instances take turns with an advisory lock.</li>
  * <li><b>Expiry</b>: the row records when a grant ends, in µs of the database's clock,
  * and every statement compares it with that clock. The clocks and time zones of the JVMs
  * do not matter.</li>
@@ -40,8 +41,8 @@
  * pooler drops notifications, each instance with waiters polls for grants, with one query
  * for all of them.</li>
  * </ul>
- * A statement is never part of an application transaction: it runs in auto-commit mode on
- * one of the store's own connections and threads.
+ * A statement is never part of an application transaction: it runs on one of the store's
+ * own connections and threads, and is committed in the same request.
  * <p>
  * <b>Not guaranteed:</b> a database that replicates asynchronously can lose the newest
  * grants in a failover. So can a database that does not flush its log at each commit, if
