@@ -22,25 +22,22 @@ import java.util.regex.Pattern;
 
 /**
  * The space that the names of lock nodes take in a listing. It is stored as the data of
- * their parent, in the form {@code <names> <bytes>}.
+ * their parent, in the form {@code <names> <bytes> <bytesPerNewName>}.
  *
- * @param names the number of names
+ * @param names the number of names in the last listing
  * @param bytes their total size
+ * @param bytesPerNewName the size of recently created names, 0 if it is unknown
  */
-record ListingSize(int names, long bytes) {
+record ListingSize(int names, long bytes, int bytesPerNewName) {
 
-	static final ListingSize UNKNOWN = new ListingSize(0, 0);
+	static final ListingSize UNKNOWN = new ListingSize(0, 0, 0);
 
-	private static final Pattern FORMAT = Pattern.compile("([1-9]\\d{0,7}) (\\d{1,10})");
-
-	static ListingSize of(List<String> names) {
-		return new ListingSize(names.size(), names.stream().mapToLong(ListingSize::bytesOf).sum());
-	}
+	private static final Pattern FORMAT = Pattern.compile("(\\d{1,8}) (\\d{1,10}) (\\d{1,4})");
 
 	static ListingSize parse(String data) {
 		Matcher parts = FORMAT.matcher(data);
-		return parts.matches() ? new ListingSize(Integer.parseInt(parts.group(1)), Long.parseLong(parts.group(2)))
-				: UNKNOWN;
+		return parts.matches() ? new ListingSize(Integer.parseInt(parts.group(1)), Long.parseLong(parts.group(2)),
+				Integer.parseInt(parts.group(3))) : UNKNOWN;
 	}
 
 	/** Returns the size of an escaped name, which is preceded by its length. */
@@ -48,21 +45,28 @@ record ListingSize(int names, long bytes) {
 		return Integer.BYTES + name.length();
 	}
 
-	double bytesPerName() {
-		return (double) this.bytes / Math.max(1, this.names);
+	ListingSize withListing(List<String> listed) {
+		return new ListingSize(listed.size(), listed.stream().mapToLong(ListingSize::bytesOf).sum(),
+				this.bytesPerNewName);
+	}
+
+	ListingSize withNewNames(int bytesPerName) {
+		return new ListingSize(this.names, this.bytes, bytesPerName);
 	}
 
 	/**
-	 * Estimates the size for another number of names.
-	 * @param bytesPerNewName the size of each additional name
+	 * Estimates the bytes of another number of names.
+	 * @param guess the size of a new name if none is stored
 	 */
-	ListingSize scaledTo(int count, double bytesPerNewName) {
-		double perName = (count > this.names) ? bytesPerNewName : bytesPerName();
-		return new ListingSize(count, this.bytes + Math.round((count - this.names) * perName));
+	long estimate(int count, int guess) {
+		double average = (double) this.bytes / Math.max(1, this.names);
+		double added = (this.bytesPerNewName > 0) ? this.bytesPerNewName : Math.max(guess, average);
+		return this.bytes + Math.round((count - this.names) * ((count > this.names) ? added : average));
 	}
 
 	byte[] toData() {
-		return (equals(UNKNOWN) ? "" : this.names + " " + this.bytes).getBytes(StandardCharsets.UTF_8);
+		return (equals(UNKNOWN) ? "" : this.names + " " + this.bytes + " " + this.bytesPerNewName)
+			.getBytes(StandardCharsets.UTF_8);
 	}
 
 }

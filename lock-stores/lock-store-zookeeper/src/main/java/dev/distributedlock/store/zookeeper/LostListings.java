@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * The listings that have lost the connection since the last successful one. The client
  * does not report whether their size or the network was the cause, so they are repeated,
- * but at most twice for about the same number of names.
+ * but only a few times for about the same number of names.
  *
  * @param times their number
  * @param names the number of lock nodes at the last of them
@@ -38,10 +38,12 @@ record LostListings(int times, int names, long nanos) {
 
 	/**
 	 * Returns whether another listing may be sent.
-	 * @param fitsEasily whether a stored size makes the network the likely cause
+	 * @param share the estimated size divided by the limit, 1 if it is unknown. The
+	 * smaller it is, the more likely the network is the cause
 	 */
-	boolean allowAnother(int count, boolean fitsEasily, long now) {
-		int retries = (fitsEasily ? 1 : 0) + ((now - this.nanos >= PAUSE) ? 1 : 0);
+	boolean allowAnother(int count, double share, long now) {
+		int immediate = (share < 0.25) ? 3 : (share < 0.9) ? 1 : 0;
+		int retries = immediate + ((now - this.nanos >= PAUSE) ? 1 : 0);
 		return this.times <= retries || isMuchFewer(count);
 	}
 

@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.store.zookeeper;
 
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -39,8 +40,9 @@ final class ZooKeeperListing {
 	 * the application may share: a LeaderLatch then loses its leadership.
 	 *
 	 * A new instance cannot know how long the names of the others are, so the parent stores
-	 * a ListingSize. Each listing stores the exact size, and instances that create nodes add
-	 * the growth since then. It is only an estimate, and no lock depends on it.
+	 * a ListingSize. Each listing stores the exact size, and instances that create nodes store
+	 * the length of their names. Nothing is added up, so an error of the estimate does not
+	 * outlast the nodes that have caused it. No lock depends on it.
 	 *
 	 * If the estimate is too low, the connection is lost. LostListings limits how often.
 	 */
@@ -67,11 +69,14 @@ final class ZooKeeperListing {
 	@GuardedBy("this")
 	private int untilUpdate = 1 + ThreadLocalRandom.current().nextInt(CREATIONS_PER_UPDATE);
 
-	/** The nodes that this instance has created since its last update. */
+	/** The names that this instance has created since its last update. */
 	@GuardedBy("this")
-	private ListingSize created = ListingSize.UNKNOWN;
+	private IntSummaryStatistics created = new IntSummaryStatistics();
 
 	private volatile LostListings lost = LostListings.NONE;
+
+	/** Outlasts the stored size, which the probe of an earlier version erases. */
+	private volatile boolean hasListed;
 
 	ZooKeeperListing(ZooKeeperNodes nodes, String path) {
 		this.nodes = nodes;
@@ -85,22 +90,20 @@ final class ZooKeeperListing {
 
 	/** Records a new node, and occasionally updates the stored size in the background. */
 	void created(String name) {
-		ListingSize recent;
+		int bytesPerName;
 		synchronized (this) {
-			recent = this.created.scaledTo(this.created.names() + 1, ListingSize.bytesOf(name));
-			this.created = recent;
+			this.created.accept(ListingSize.bytesOf(name));
 			if (--this.untilUpdate > 0) {
 				return;
 			}
+			bytesPerName = (int) Math.ceil(this.created.getAverage());
 			this.untilUpdate = CREATIONS_PER_UPDATE;
-			this.created = ListingSize.UNKNOWN;
+			this.created = new IntSummaryStatistics();
 		}
 		this.nodes.read(this.path).thenAccept((parent) -> {
 			if (parent != null) {
-				ListingSize size = ListingSize.parse(parent.data())
-					.scaledTo(parent.state().getNumChildren(), recent.bytesPerName());
 				// Conditional, so that it does not replace the result of a listing.
-				store(parent, size, parent.state().getVersion());
+				store(parent, ListingSize.parse(parent.data()).withNewNames(bytesPerName), parent.state().getVersion());
 			}
 		});
 	}
@@ -117,15 +120,15 @@ final class ZooKeeperListing {
 	private CompletionStage<List<String>> names(Node parent, int limit) {
 		int count = parent.state().getNumChildren();
 		ListingSize stored = ListingSize.parse(parent.data());
-		long bytes = HEADER_BYTES
-				+ stored.scaledTo(count, Math.max(this.longestName.get(), stored.bytesPerName())).bytes();
+		long bytes = HEADER_BYTES + stored.estimate(count, this.longestName.get());
 		if (bytes > limit) {
 			throw ZooKeeperFailure.tooManyToList(count, "takes about " + bytes + " bytes", limit);
 		}
 		boolean mayExceed = HEADER_BYTES + (long) count * MAX_NAME_BYTES > limit;
-		boolean fitsEasily = stored.names() >= count / 2 && bytes < limit * 0.9;
+		boolean measured = this.hasListed || !stored.equals(ListingSize.UNKNOWN);
+		double share = measured ? (double) bytes / limit : 1;
 		LostListings before = this.lost;
-		if (mayExceed && !before.allowAnother(count, fitsEasily, Ticker.system().nanos())) {
+		if (mayExceed && !before.allowAnother(count, share, Ticker.system().nanos())) {
 			throw ZooKeeperFailure.tooManyToList(count, "has lost the connection, probably because of its size", limit);
 		}
 		return this.nodes.children(this.path)
@@ -133,7 +136,8 @@ final class ZooKeeperListing {
 			.whenComplete((names, failure) -> {
 				if (failure == null) {
 					this.lost = LostListings.NONE;
-					store(parent, ListingSize.of(names), -1);
+					this.hasListed = true;
+					store(parent, stored.withListing(names), -1);
 				}
 				else if (mayExceed && ZooKeeperFailure.isConnectionLoss(failure)) {
 					// Concurrent listings that lose the same connection count once.
@@ -144,7 +148,7 @@ final class ZooKeeperListing {
 
 	/** A failure is ignored, because the next update or listing stores a newer size. */
 	private void store(Node parent, ListingSize size, int version) {
-		ListingSize next = (size.names() >= MIN_STORED) ? size : ListingSize.UNKNOWN;
+		ListingSize next = (parent.state().getNumChildren() >= MIN_STORED) ? size : ListingSize.UNKNOWN;
 		if (!next.equals(ListingSize.parse(parent.data()))) {
 			this.nodes.write(List.of(Op.setData(this.path, next.toData(), version)));
 		}

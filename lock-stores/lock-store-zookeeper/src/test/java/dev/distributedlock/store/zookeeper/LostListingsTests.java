@@ -30,28 +30,29 @@ class LostListingsTests {
 
 	@Test
 	void listingOfUnknownSizeIsRepeatedOnceAfterAnHour() {
-		assertThat(minutesOfLostListings(false)).containsExactly(0, 60);
+		assertThat(minutesOfLostListings(1)).containsExactly(0, 60);
 	}
 
 	@Test
 	void listingThatShouldFitIsAlsoRepeatedAtOnce() {
-		assertThat(minutesOfLostListings(true)).containsExactly(0, 1, 61);
+		assertThat(minutesOfLostListings(0.5)).containsExactly(0, 1, 61);
+		assertThat(minutesOfLostListings(0.1)).containsExactly(0, 1, 2, 3, 63);
 	}
 
 	@Test
 	void listingsResumeWhenAQuarterOfTheNodesAreGone() {
 		LostListings lost = LostListings.NONE.plusOne(16_000, 0).plusOne(16_000, 0).plusOne(16_000, 0);
-		assertThat(lost.allowAnother(12_001, false, 0)).isFalse();
-		assertThat(lost.allowAnother(12_000, false, 0)).isTrue();
-		assertThat(lost.plusOne(12_000, 0).allowAnother(12_000, false, 0)).isFalse();
+		assertThat(lost.allowAnother(12_001, 1, 0)).isFalse();
+		assertThat(lost.allowAnother(12_000, 1, 0)).isTrue();
+		assertThat(lost.plusOne(12_000, 0).allowAnother(12_000, 1, 0)).isFalse();
 	}
 
-	private static List<Integer> minutesOfLostListings(boolean fitsEasily) {
+	private static List<Integer> minutesOfLostListings(double share) {
 		List<Integer> minutes = new ArrayList<>();
 		LostListings lost = LostListings.NONE;
 		for (int minute = 0; minute < 10_000; minute++) {
 			long now = TimeUnit.MINUTES.toNanos(minute);
-			if (lost.allowAnother(16_000, fitsEasily, now)) {
+			if (lost.allowAnother(16_000, share, now)) {
 				minutes.add(minute);
 				lost = lost.plusOne(16_000, now);
 			}

@@ -151,6 +151,14 @@ class ZooKeeperListingIntegrationTests {
 	}
 
 	@Test
+	void burstsOfLongNamesDoNotPreventListingsOnceTheyAreReleased() throws Exception {
+		write(1_000, (i) -> LockKey.of("orders", i));
+		assertThat(list(client(LIMIT), 1)).containsExactly(LISTED);
+		delete(write(900, (i) -> LockKey.of("reports", "a".repeat(400) + i)));
+		assertThat(list(client(LIMIT), 1)).containsExactly(LISTED);
+	}
+
+	@Test
 	void namesOfUnknownLengthDisconnectTheClientOnlyOnce() throws Exception {
 		List<String> names = plant(600, 200);
 		CuratorFramework client = client(LIMIT);
@@ -168,7 +176,7 @@ class ZooKeeperListingIntegrationTests {
 	@Test
 	void wrongStoredSizeDisconnectsTheClientAtMostTwice() throws Exception {
 		plant(600, 200);
-		this.other.setData().forPath(ROOT + "/locks", new byte[] { '6', '0', '0', ' ', '9', '0', '0', '0' });
+		this.other.setData().forPath(ROOT + "/locks", new ListingSize(600, 50_000, 0).toData());
 		CuratorFramework client = client(LIMIT);
 		ZooKeeperRecords records = new ZooKeeperRecords(client, ROOT);
 		for (int i = 1; i <= 2; i++) {
@@ -185,9 +193,11 @@ class ZooKeeperListingIntegrationTests {
 		write(count, (i) -> LockKey.of("orders", i));
 		CuratorFramework client = client(LIMIT);
 		ZooKeeperRecords records = new ZooKeeperRecords(client, ROOT);
-		this.outages.set(1);
-		assertThat(list(records)).contains("CONNECTIONLOSS");
-		awaitReconnection(client, 1);
+		this.outages.set(2);
+		for (int i = 1; i <= 2; i++) {
+			assertThat(list(records)).contains("CONNECTIONLOSS");
+			awaitReconnection(client, i);
+		}
 		assertThat(list(records)).isEqualTo(LISTED);
 	}
 
