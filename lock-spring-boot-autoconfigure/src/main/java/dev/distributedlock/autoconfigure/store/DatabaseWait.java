@@ -22,12 +22,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 import javax.sql.DataSource;
@@ -53,9 +55,9 @@ public final class DatabaseWait implements SmartLifecycle, DisposableBean {
 	 * wakes up late still gets its tables. Later work on that data source queues behind it.
 	 *
 	 * The caller is usually creating a bean, and holds Spring's singleton lock. A data source
-	 * that creates a bean on first use needs that lock. Proxies are therefore resolved on the
-	 * calling thread. If the work is blocked nevertheless, the wait is postponed until the
-	 * lifecycle starts, when no lock is held.
+	 * that creates a bean on first use needs that lock, so the calling thread prepares it. If
+	 * the work is blocked nevertheless, the wait is postponed until the lifecycle starts, when
+	 * no lock is held.
 	 */
 
 	private static final Logger logger = LoggerFactory.getLogger(DatabaseWait.class);
@@ -71,6 +73,10 @@ public final class DatabaseWait implements SmartLifecycle, DisposableBean {
 
 	private final Duration longWait;
 
+	private final BooleanSupplier blocksBeanCreation;
+
+	private final Set<DataSource> connected = ConcurrentHashMap.newKeySet();
+
 	private final Map<DataSource, DatabaseTask> latest = new ConcurrentHashMap<>();
 
 	private final Queue<DatabaseTask> tasks = new ConcurrentLinkedQueue<>();
@@ -83,13 +89,20 @@ public final class DatabaseWait implements SmartLifecycle, DisposableBean {
 
 	private volatile boolean running;
 
-	DatabaseWait(Duration shortWait, Duration longWait) {
+	/**
+	 * Creates the wait.
+	 * @param blocksBeanCreation whether other threads may be unable to create a bean
+	 * until further beans, which may use the database, have been created on this one
+	 */
+	DatabaseWait(Duration shortWait, Duration longWait, BooleanSupplier blocksBeanCreation) {
+		this.blocksBeanCreation = blocksBeanCreation;
 		this.shortWait = shortWait;
 		this.longWait = longWait;
 	}
 
 	/**
-	 * Runs work on another thread, and waits for it for a limited time.
+	 * Runs work on another thread, and waits for it for a limited time. The data sources
+	 * of the application that it uses must be {@linkplain #prepare prepared}.
 	 * @param source the data source of the work
 	 * @param feature what needs the database
 	 * @param failFast whether the database is required, which selects the longer wait
@@ -101,7 +114,6 @@ public final class DatabaseWait implements SmartLifecycle, DisposableBean {
 	 */
 	public StartupDatabase run(DataSource source, String feature, boolean failFast, Runnable work,
 			Function<Throwable, StartupDatabase> onFailure) {
-		resolveProxies(source);
 		DatabaseTask previous = this.latest.get(source);
 		boolean queued = previous != null && !previous.isDone();
 		DatabaseTask task = new DatabaseTask(work, queued ? previous : null);
@@ -117,20 +129,34 @@ public final class DatabaseWait implements SmartLifecycle, DisposableBean {
 	 */
 	StartupDatabase runHere(String feature, boolean failFast, Runnable work,
 			Function<Throwable, StartupDatabase> onFailure) {
+		return await(new Waiting(runHere(work, failFast), feature, failFast, onFailure), Duration.ZERO);
+	}
+
+	private DatabaseTask runHere(Runnable work, boolean failFast) {
 		DatabaseTask task = new DatabaseTask(work, null);
 		long start = this.ticker.nanos();
 		task.runHere(Collections.max(List.of(left(failFast), this.shortWait)));
 		this.lostNanos.addAndGet(task.hasFailed() ? this.ticker.nanos() - start : 0);
-		return await(new Waiting(task, feature, failFast, onFailure), Duration.ZERO);
+		return task;
 	}
 
-	/** This call reaches the target of a proxy, and does not connect. */
-	private static void resolveProxies(DataSource source) {
+	/**
+	 * Lets a data source create the beans that it needs on the calling thread. Another
+	 * thread could wait for them while it starts the pool, and deadlock with the next
+	 * query of this one. A failure is left to the work.
+	 * @param source a data source that work is about to use
+	 * @param failFast whether the database is required, which selects the longer wait
+	 */
+	public void prepare(DataSource source, boolean failFast) {
 		try {
+			// This call reaches the target of a proxy, and does not connect.
 			source.isWrapperFor(DatabaseWait.class);
 		}
 		catch (SQLException | RuntimeException ex) {
 			logger.debug("The data source has no target yet", ex);
+		}
+		if (this.blocksBeanCreation.getAsBoolean() && this.connected.add(source)) {
+			runHere(() -> TableChecks.connect(source), failFast);
 		}
 	}
 

@@ -17,8 +17,11 @@ package dev.distributedlock.autoconfigure.store;
 
 import java.time.Duration;
 
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.SpringProperties;
 import org.springframework.core.env.Environment;
 
 /**
@@ -34,8 +37,11 @@ public final class StartupChecksConfiguration {
 	private static final Duration LONG_WAIT = Duration.ofSeconds(30);
 
 	@Bean("dev.distributedlock.databaseWait")
-	DatabaseWait distributedLockDatabaseWait() {
-		return new DatabaseWait(SHORT_WAIT, LONG_WAIT);
+	DatabaseWait distributedLockDatabaseWait(ConfigurableListableBeanFactory beans) {
+		// Servlet filters and post-processors are created before the configuration is
+		// frozen. Only afterward does Spring let other threads create beans meanwhile.
+		return new DatabaseWait(SHORT_WAIT, LONG_WAIT, () -> !beans.isConfigurationFrozen()
+				|| SpringProperties.getFlag(DefaultListableBeanFactory.STRICT_LOCKING_PROPERTY_NAME));
 	}
 
 	@Bean("dev.distributedlock.tableChecks")

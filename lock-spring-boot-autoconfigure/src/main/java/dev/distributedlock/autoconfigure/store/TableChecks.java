@@ -83,6 +83,7 @@ public final class TableChecks {
 			connect(source);
 			check.run();
 		};
+		this.wait.prepare(source, failFast);
 		return this.wait.run(source, feature, failFast, work, (failure) -> {
 			if (!lacksTenant(failure)) {
 				return report(failure, feature, failFast);
@@ -92,7 +93,7 @@ public final class TableChecks {
 		});
 	}
 
-	private static void connect(DataSource source) {
+	static void connect(DataSource source) {
 		try (Connection connection = source.getConnection()) {
 			if (Thread.currentThread().isInterrupted()) {
 				throw new SQLException("The connection has arrived too late", "08001");

@@ -32,8 +32,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.mock.env.MockEnvironment;
@@ -64,7 +66,7 @@ class TableChecksTests {
 
 	private final AtomicInteger runs = new AtomicInteger();
 
-	private DatabaseWait wait = new DatabaseWait(SHORT, LONG);
+	private DatabaseWait wait = new DatabaseWait(SHORT, LONG, () -> false);
 
 	@AfterEach
 	void nothingIsLeft() throws SQLException {
@@ -78,7 +80,7 @@ class TableChecksTests {
 
 	@Test
 	void silentDatabaseFailsStartupAndItsLateConnectionIsNotUsed() {
-		this.wait = new DatabaseWait(SHORT, SHORT);
+		this.wait = new DatabaseWait(SHORT, SHORT, () -> false);
 		assertThatExceptionOfType(StoreStartupException.class)
 			.isThrownBy(() -> checks().require(after(this.response::join), "fencing", this.runs::incrementAndGet))
 			.withMessageContainingAll("fencing", "not responded")
@@ -114,7 +116,7 @@ class TableChecksTests {
 
 	@Test
 	void waitForAPoolEndsWhileTheApplicationRuns() {
-		this.wait = new DatabaseWait(SHORT, SHORT);
+		this.wait = new DatabaseWait(SHORT, SHORT, () -> false);
 		checks().attempt(after(this.response::get), "fencing", this.runs::incrementAndGet);
 		LibraryThreads.assertNone(THREADS);
 	}
@@ -128,7 +130,7 @@ class TableChecksTests {
 
 	@Test
 	void poolOfTheStartingTenantIsLimitedToo() {
-		this.wait = new DatabaseWait(SHORT, SHORT);
+		this.wait = new DatabaseWait(SHORT, SHORT, () -> false);
 		Thread starting = Thread.currentThread();
 		DataSource source = after(() -> {
 			if (Thread.currentThread() != starting) {
@@ -159,6 +161,36 @@ class TableChecksTests {
 			singletons.unlock();
 		}
 		assertThatExceptionOfType(StoreStartupException.class).isThrownBy(this.wait::start).isSameAs(UNFIT);
+	}
+
+	/** As for the database of a servlet filter, whose password comes from a lazy bean. */
+	@Test
+	void earlyCheckRunsAtOnceAlthoughItsDataSourceCreatesABean() {
+		try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
+			context.register(StartupChecksConfiguration.class);
+			context.registerBean(StringBuilder.class, () -> new StringBuilder("token"),
+					(bean) -> bean.setLazyInit(true));
+			DataSource source = after(() -> context.getBean(StringBuilder.class));
+			context.registerBean(BeanPostProcessor.class, () -> {
+				context.getBean(TableChecks.class).require(source, "fencing", this.runs::incrementAndGet);
+				assertThat(this.runs).hasValue(1);
+				return new BeanPostProcessor() {
+				};
+			});
+			context.refresh();
+		}
+	}
+
+	@Test
+	void earlyCheckWaitsForASilentPoolOnlyOnce() {
+		this.wait = new DatabaseWait(SHORT, LONG, () -> true);
+		AtomicInteger attempts = new AtomicInteger();
+		DataSource source = after(() -> attempts.incrementAndGet() > 0 && this.response.get());
+		for (int i = 0; i < 10; i++) {
+			assertThat(checks().attempt(source, "fencing", this.runs::incrementAndGet))
+				.isEqualTo(StartupDatabase.PENDING);
+		}
+		assertThat(attempts).as("one here, and one in the background").hasValue(2);
 	}
 
 	private TableChecks checks() {

@@ -17,6 +17,8 @@ package dev.distributedlock.store.jdbc.autoconfigure;
 
 import java.time.Duration;
 
+import javax.sql.DataSource;
+
 import dev.distributedlock.autoconfigure.store.DatabaseWait;
 import dev.distributedlock.autoconfigure.store.StartupDatabase;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
@@ -60,6 +62,10 @@ final class JdbcStoreStartup {
 
 	void run() {
 		Duration budget = LockDataSource.FIRST_RESPONSE_TIMEOUT.plus(this.options.commandTimeout());
+		DataSource application = this.connections.application();
+		if (application != null) {
+			this.wait.prepare(application, this.properties.failFast());
+		}
 		if (this.properties.failFast()) {
 			this.wait.run(this.connections.source(), FEATURE, true, this::createTable, this::fail);
 			probe(budget);
