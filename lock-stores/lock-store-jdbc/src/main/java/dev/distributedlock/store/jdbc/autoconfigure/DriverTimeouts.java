@@ -56,7 +56,7 @@ final class DriverTimeouts {
 	 * Sets the properties on a new data source of a driver.
 	 * @param configured what the application is about to set on it
 	 */
-	static void applyTo(DataSource source, Duration timeout, Properties configured) throws SQLException {
+	static void applyTo(DataSource source, Duration timeout, Properties configured) {
 		DatabaseDriver driver = PACKAGES.keySet()
 			.stream()
 			.filter(source.getClass().getName()::startsWith)
@@ -65,13 +65,22 @@ final class DriverTimeouts {
 			.orElse(null);
 		// MySQL ignores the standard timeout, and PostgreSQL leaves a thread behind.
 		if (driver == null) {
-			source.setLoginTimeout((int) timeout.toSeconds());
+			setLoginTimeout(source, timeout);
 			return;
 		}
 		BeanWrapper bean = new BeanWrapperImpl(source);
 		Map<String, String> properties = of(driver, timeout, configured.toString());
 		properties.keySet().removeIf((name) -> !bean.isWritableProperty(name));
 		bean.setPropertyValues(properties);
+	}
+
+	private static void setLoginTimeout(DataSource source, Duration timeout) {
+		try {
+			source.setLoginTimeout((int) timeout.toSeconds());
+		}
+		catch (SQLException | UnsupportedOperationException ex) {
+			// Not every data source supports this; the deadline of the store remains.
+		}
 	}
 
 	private static Map<String, String> of(DatabaseDriver driver, Duration timeout, String configured) {

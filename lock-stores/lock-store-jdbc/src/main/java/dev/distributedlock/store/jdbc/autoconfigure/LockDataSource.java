@@ -442,7 +442,7 @@ final class LockDataSource {
 			}
 		}
 
-		private DataSource source(Duration timeout) throws SQLException {
+		private DataSource source(Duration timeout) {
 			if (this.pool.getDataSource() != null) {
 				return this.pool.getDataSource();
 			}

@@ -33,9 +33,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 class DriverTimeoutsTests {
 
@@ -46,7 +48,7 @@ class DriverTimeoutsTests {
 			"org.mariadb.jdbc.MariaDbDataSource, mariadb" })
 	@Timeout(value = 20, threadMode = ThreadMode.SEPARATE_THREAD)
 	void loginOfADriversDataSourceEndsWithoutAResponse(Class<? extends DataSource> type, String driver)
-			throws IOException, SQLException {
+			throws IOException {
 		try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getByName("127.0.0.1"))) {
 			DataSource source = BeanUtils.instantiateClass(type);
 			DriverTimeouts.applyTo(source, TIMEOUT, new Properties());
@@ -54,6 +56,12 @@ class DriverTimeoutsTests {
 					"jdbc:" + driver + "://127.0.0.1:" + silent.getLocalPort() + "/shop");
 			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> source.getConnection("shop", ""));
 		}
+	}
+
+	@Test
+	void dataSourceWithoutALoginTimeoutIsAccepted() {
+		assertThatNoException()
+			.isThrownBy(() -> DriverTimeouts.applyTo(new DriverManagerDataSource(), TIMEOUT, new Properties()));
 	}
 
 	@Test
