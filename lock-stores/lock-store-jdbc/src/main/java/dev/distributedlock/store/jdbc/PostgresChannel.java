@@ -160,13 +160,13 @@ final class PostgresChannel implements AutoCloseable {
 	private void begin(Listener listener) {
 		boolean resumed;
 		synchronized (this) {
-			resumed = this.current == null;
-			if (listener.equals(this.requested)) {
-				this.requested = null;
+			Listener former = this.current;
+			resumed = former == null;
+			if (former == null || former.expired || listener.equals(this.requested)) {
 				this.current = listener;
 			}
-			else if (resumed) {
-				this.current = listener;
+			if (listener.equals(this.requested)) {
+				this.requested = null;
 			}
 			this.pause = MIN_PAUSE_NANOS;
 		}
@@ -247,6 +247,8 @@ final class PostgresChannel implements AutoCloseable {
 		/** A listener that was requested earlier does not end a resumption by failing. */
 		private final CompletableFuture<Boolean> resumption = PostgresChannel.this.resumption;
 
+		private volatile boolean expired;
+
 		@Override
 		public void failed(Throwable failure) {
 			end(this);
@@ -288,6 +290,9 @@ final class PostgresChannel implements AutoCloseable {
 				PostgresChannel.this.resumption.complete(true);
 				return;
 			}
+			if (PostgresChannel.this.closed) {
+				return;
+			}
 			Connection connection = opened.session().connection();
 			try (Statement statement = connection.createStatement()) {
 				statement.execute("listen " + PostgresChannel.this.name);
@@ -308,7 +313,8 @@ final class PostgresChannel implements AutoCloseable {
 			long replaceAt = heard;
 			while (isNeeded()) {
 				PostgresChannel.this.resumption.complete(true);
-				if (PostgresChannel.this.sessions.isExpired(opened) && timeline.nanos() - replaceAt >= 0) {
+				this.expired = PostgresChannel.this.sessions.isExpired(opened);
+				if (this.expired && timeline.nanos() - replaceAt >= 0) {
 					replaceAt = timeline.nanos() + SessionSource.RETRY_NANOS;
 					replace(this);
 				}

@@ -23,6 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -141,6 +143,38 @@ class PostgresChannelTests {
 			Awaitility.await()
 				.atMost(Duration.ofSeconds(60))
 				.untilAsserted(() -> assertThat(this.revoked).containsAll(sent));
+			assertThat(this.resumed).as("no interruption").hasValue(1);
+		}
+	}
+
+	@Test
+	void overdueConnectionStillReplacesAnExpiredOne() {
+		CountDownLatch overdue = new CountDownLatch(1);
+		List<Connection> connections = new CopyOnWriteArrayList<>();
+		DataSource slow = new DriverManagerDataSource(Database.POSTGRESQL.url(), Database.POSTGRESQL.server().user(),
+				"") {
+
+			@Override
+			public Connection getConnection() throws SQLException {
+				// The second login misses its deadline, and the later ones fail.
+				if (PostgresChannelTests.this.opened.get() == 2) {
+					Database.await(overdue);
+				}
+				else if (!connections.isEmpty()) {
+					overdue.countDown();
+					throw new SQLException("Connection refused (planned by test)", "08001");
+				}
+				connections.add(super.getConnection());
+				return connections.get(connections.size() - 1);
+			}
+
+		};
+		try (PostgresChannel channel = channel(slow)) {
+			channel.open();
+			awaitMoreThan(0, this.resumed);
+			this.skipped.addAndGet(SessionSource.LIFETIME.toNanos());
+			Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> connections.get(0).isClosed());
+			assertThat(channel.isAlive()).isTrue();
 			assertThat(this.resumed).as("no interruption").hasValue(1);
 		}
 	}

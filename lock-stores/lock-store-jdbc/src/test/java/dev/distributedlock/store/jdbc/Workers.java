@@ -44,7 +44,7 @@ final class Workers implements AutoCloseable {
 	Workers(DataSource dataSource, int max, Ticker clock) {
 		this.timer = new TimerThread("distributed-lock-jdbc-timer", clock);
 		this.sessions = new SessionSource(dataSource, TIMEOUT, clock);
-		this.opener = new ConnectionOpener(this.sessions, TIMEOUT, this.timer,
+		this.opener = new ConnectionOpener(this.sessions, Duration.ZERO, this.timer,
 				new DaemonThreads("distributed-lock-jdbc"));
 		this.workers = new ConnectionWorkers(this.sessions, this.opener, this.queues::size, max, "locks", this.timer);
 	}
