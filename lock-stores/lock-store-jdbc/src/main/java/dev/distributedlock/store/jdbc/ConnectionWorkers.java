@@ -17,6 +17,7 @@ package dev.distributedlock.store.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -284,9 +285,11 @@ final class ConnectionWorkers implements AutoCloseable {
 		synchronized (this) {
 			forget(answered);
 			this.reconnects = false;
+			// A single overdue login may still succeed.
+			boolean lasts = this.rejectedAt.isPresent() || !(failure instanceof SQLTimeoutException);
 			this.rejectedAt = OptionalLong.of(this.timeline.nanos());
 			lost = this.workers.isEmpty() ? removeCalls() : List.of();
-			warn = !this.warned && !this.closed && this.workers.stream().anyMatch(Worker::isExpired);
+			warn = lasts && !this.warned && !this.closed && this.workers.stream().anyMatch(Worker::isExpired);
 			this.warned |= warn;
 		}
 		lost.forEach((call) -> call.response.completeExceptionally(reason));
@@ -391,10 +394,11 @@ final class ConnectionWorkers implements AutoCloseable {
 	/**
 	 * Returns whether a call is repeated because its connection was closed. A release is
 	 * left to the engine: if it has taken effect, its repetition would report a lost
-	 * lock.
+	 * lock. One that shares the write of an attempt remembers its result.
 	 */
 	private static boolean isRepeatable(Call<?> call, Throwable failure, long nanos) {
-		return call.urgency != Urgency.RELEASE && nanos < CLOSED_WITHIN_NANOS && SqlProblem.isDisconnect(failure);
+		return (call.urgency != Urgency.RELEASE || call.work.hasAttempt()) && nanos < CLOSED_WITHIN_NANOS
+				&& SqlProblem.isDisconnect(failure);
 	}
 
 	/** How urgent a call is. Less urgent calls leave workers free for the others. */
@@ -419,6 +423,11 @@ final class ConnectionWorkers implements AutoCloseable {
 		/** Returns the number of commands that it contains, for messages. */
 		default int commandCount() {
 			return 1;
+		}
+
+		/** Returns whether it contains an attempt, whatever its urgency. */
+		default boolean hasAttempt() {
+			return false;
 		}
 
 	}

@@ -182,9 +182,14 @@ final class GroupCommit {
 		}
 
 		@Override
+		public boolean hasAttempt() {
+			return commands().stream().anyMatch((command) -> command.urgency == Urgency.ATTEMPT);
+		}
+
+		@Override
 		public Boolean run(Connection connection) throws SQLException {
 			this.rejected = false;
-			if (commands().stream().anyMatch((command) -> command.urgency == Urgency.ATTEMPT)) {
+			if (hasAttempt()) {
 				GroupCommit.this.check.beforeGrant(connection);
 			}
 			List<List<LockCommand<?>>> locks = byLock(commands().stream().filter(LockCommand::isPending).toList());

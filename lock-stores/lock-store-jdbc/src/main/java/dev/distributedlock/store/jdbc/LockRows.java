@@ -271,6 +271,21 @@ final class LockRows {
 	}
 
 	private boolean write(Connection connection, RowDecision decision, Turn turn) throws SQLException {
+		try {
+			return send(connection, decision, turn);
+		}
+		catch (SQLException ex) {
+			// Its commands may be repeated, and may have taken effect.
+			decision.markDoubtful();
+			// A higher isolation level reports a conflict as a failure.
+			if (SqlProblem.isConflict(ex)) {
+				return false;
+			}
+			throw ex;
+		}
+	}
+
+	private boolean send(Connection connection, RowDecision decision, Turn turn) throws SQLException {
 		LockRow row = decision.reading.row();
 		if (this.queue != null && row.owner() != null && !decision.owners().contains(row.owner())) {
 			LockRecord before = RowCodec.record(row);

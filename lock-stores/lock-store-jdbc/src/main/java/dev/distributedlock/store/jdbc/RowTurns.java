@@ -53,6 +53,8 @@ final class RowTurns {
 	/** The longest wait for a turn, and the lifetime of its name. */
 	private static final int SECONDS = 1;
 
+	private static final int IDLE_SECONDS = 5;
+
 	private static final long MICROS = TimeUnit.SECONDS.toMicros(SECONDS);
 
 	private final LockTable table;
@@ -138,9 +140,13 @@ final class RowTurns {
 	 */
 	private final class PostgresTurn extends Turn {
 
-		/** At a higher isolation level, the read would see the row as it was before. */
+		/**
+		 * At a higher isolation level, the read would see the row as it was before the
+		 * wait. The idle transaction of a lost instance would hold back vacuum for hours.
+		 */
 		private static final String TAKE = "begin isolation level read committed;"
-				+ "select pg_advisory_xact_lock(?,?) from set_config('lock_timeout','" + SECONDS + "s',true);";
+				+ "select pg_advisory_xact_lock(?,?) from set_config('lock_timeout','" + SECONDS + "s',true) l,"
+				+ "set_config('idle_in_transaction_session_timeout','" + IDLE_SECONDS + "s',true) i;";
 
 		private boolean inTransaction;
 

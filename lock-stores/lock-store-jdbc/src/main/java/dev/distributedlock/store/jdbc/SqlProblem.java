@@ -71,13 +71,16 @@ enum SqlProblem {
 
 	OTHER("correct the problem that the database or the data source reports");
 
+	/** PostgreSQL has closed a session that was idle in a transaction. */
+	private static final String IDLE_TRANSACTION = "25P03";
+
 	private static final Map<String, SqlProblem> STATES = Map.ofEntries(Map.entry("25006", READ_ONLY),
 			Map.entry("42P01", NO_TABLE), Map.entry("42S02", NO_TABLE), Map.entry("42S03", NO_TABLE),
 			Map.entry("42S04", NO_TABLE), Map.entry("3F000", NO_TABLE), Map.entry("42703", OTHER_TABLE),
 			Map.entry("42S22", OTHER_TABLE), Map.entry("42804", OTHER_TABLE), Map.entry("42501", NO_PERMISSION),
 			Map.entry("90096", NO_PERMISSION), Map.entry("90097", READ_ONLY), Map.entry("42601", UNFIT_SERVER),
 			Map.entry("42883", UNFIT_SERVER), Map.entry("0A000", UNFIT_SERVER), Map.entry("53300", NO_CONNECTION),
-			Map.entry(UniqueKey.UNFIT_TABLE, UNFIT_TABLE));
+			Map.entry(IDLE_TRANSACTION, PASSING), Map.entry(UniqueKey.UNFIT_TABLE, UNFIT_TABLE));
 
 	/** A row that was changed after the snapshot of a statement. */
 	private static final int MARIADB_CHANGED = 1020;
@@ -197,8 +200,8 @@ enum SqlProblem {
 	/** Returns whether a connection was closed, by the server or on the way to it. */
 	static boolean isDisconnect(Throwable failure) {
 		String state = (failure instanceof SQLException sql) ? String.valueOf(sql.getSQLState()) : "";
-		return state.startsWith("08") || state.startsWith("57P") || failure instanceof SQLRecoverableException
-				|| failure instanceof SQLNonTransientConnectionException;
+		return state.startsWith("08") || state.startsWith("57P") || state.equals(IDLE_TRANSACTION)
+				|| failure instanceof SQLRecoverableException || failure instanceof SQLNonTransientConnectionException;
 	}
 
 	/**

@@ -34,15 +34,19 @@ import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.internal.concurrent.Futures;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.jdbc.FaultyDatabase.Fault;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -105,6 +109,36 @@ class ConnectionFaultsTests {
 		}
 	}
 
+	/** The releases of readers share their writes with attempts. */
+	@Test
+	void singleLostReplyFailsNoAttemptAndLosesNoLock() {
+		try (History history = new History(1)) {
+			for (int i = 0; i < 200; i++) {
+				history.database.repliesUntilLoss = 1 + history.random.nextInt(40);
+				for (int wave = 0; wave < 5; wave++) {
+					history.call(4);
+					history.threads.advance(Duration.ofMillis(3));
+				}
+				history.threads.advance(Duration.ofSeconds(1));
+			}
+			assertThat(history.failedAttempts).isZero();
+			assertThat(Set.copyOf(history.violations)).isEmpty();
+		}
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void loginsThatAreOnlySlowCauseNoWarning(CapturedOutput output) {
+		try (History history = new History(1)) {
+			history.database.faults.put(Fault.LOGIN_IS_SLOW, 1.0);
+			history.threads.advance(Duration.ofMinutes(10));
+			assertThat(output).doesNotContain("cannot replace");
+			history.database.faults.put(Fault.LOGIN_HANGS, 1.0);
+			history.threads.advance(Duration.ofMinutes(2));
+			assertThat(output).containsOnlyOnce("cannot replace");
+		}
+	}
+
 	@Test
 	void timeoutDescribesTheConnectionsAndTheWaitingCommands() {
 		try (History history = new History(1)) {
@@ -112,6 +146,7 @@ class ConnectionFaultsTests {
 			history.call(1);
 			history.threads.advance(Duration.ofSeconds(1));
 			history.database.faults.putAll(Map.of(Fault.STATEMENT_HANGS, 1.0, Fault.LOGIN_HANGS, 1.0));
+			history.readers = false;
 			history.call(4);
 			try (DefaultLockRegistry registry = DefaultLockRegistry.builder(history.store)
 				.ticker(history.threads)
@@ -161,9 +196,14 @@ class ConnectionFaultsTests {
 
 		private final List<String> violations = new ArrayList<>();
 
+		/** Whether half of the callers share one read lock. */
+		private boolean readers = true;
+
 		private int owners;
 
 		private int sections;
+
+		private int failedAttempts;
 
 		History(long seed) {
 			this.random = new SplittableRandom(seed);
@@ -204,14 +244,26 @@ class ConnectionFaultsTests {
 			for (int i = 0; i < callers; i++) {
 				String owner = "owner-" + this.owners++;
 				// A lock that a fault has left held does not affect the next caller.
-				LockKey key = LockKey.of("orders", owner);
-				watch(this.store
-					.acquire(new AcquireCommand(key, owner, "shop", LEASE, /* waiting= */ false)))
+				boolean reads = this.random.nextBoolean() && this.readers;
+				LockKey key = reads ? LockKey.of("catalog") : LockKey.of("orders", owner);
+				acquire(new AcquireCommand(key, owner, "shop", LEASE, /* waiting= */ false, 1,
+						reads ? LockRequest.SHARED : 1))
 					.thenAccept((result) -> {
 						if (isTrue(result instanceof Acquired, "An uncontended lock was denied")) {
 							use(key, owner, ((Acquired) result).token());
 						}
 					});
+			}
+		}
+
+		private CompletionStage<AcquireResult> acquire(AcquireCommand command) {
+			try {
+				return watch(this.store.acquire(command))
+					.whenComplete((result, failure) -> this.failedAttempts += (failure != null) ? 1 : 0);
+			}
+			// JUnit would end the whole run.
+			catch (OutOfMemoryError ex) {
+				throw new AssertionError("The failed start of a thread has reached the caller", ex);
 			}
 		}
 
@@ -251,7 +303,7 @@ class ConnectionFaultsTests {
 			this.database.mostInFlight = 0;
 			int incomplete = this.owners - this.sections;
 			for (int i = 0; i < 3; i++) {
-				call(12);
+				call(24);
 				this.threads.advance(Duration.ofMillis(200));
 				assertThat(this.owners - this.sections).as("incomplete sections").isEqualTo(incomplete);
 			}

@@ -51,7 +51,8 @@ final class FaultyDatabase extends AbstractDataSource {
 	/** How often each fault has occurred. */
 	final Map<Fault, Integer> occurred = new EnumMap<>(Fault.class);
 
-	int logins;
+	/** Counts down to a single lost reply, if it is positive. */
+	int repliesUntilLoss;
 
 	/** The connections that nobody has begun to close. */
 	int open;
@@ -91,7 +92,6 @@ final class FaultyDatabase extends AbstractDataSource {
 
 	@Override
 	public Connection getConnection() throws SQLException {
-		this.logins++;
 		this.threads.block(this.unblocked, occurs(Fault.LOGIN_HANGS) ? FOREVER
 				: occurs(Fault.LOGIN_IS_SLOW) ? this.random.nextLong(SLOW) : ROUND_TRIP);
 		if (occurs(Fault.LOGIN_FAILS)) {
@@ -175,7 +175,7 @@ final class FaultyDatabase extends AbstractDataSource {
 			if (occurs(Fault.DRIVER_IS_OUT_OF_MEMORY)) {
 				throw new OutOfMemoryError("Java heap space (planned by test)");
 			}
-			this.broken |= occurs(Fault.REPLY_IS_LOST);
+			this.broken |= occurs(Fault.REPLY_IS_LOST) || --FaultyDatabase.this.repliesUntilLoss == 0;
 			if (this.broken) {
 				throw new SQLException("An I/O error occurred (planned by test)", "08006");
 			}

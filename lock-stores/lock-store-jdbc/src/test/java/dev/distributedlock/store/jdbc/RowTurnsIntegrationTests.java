@@ -49,6 +49,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@link RowTurns}, with a rival that changes the row before the first write of
@@ -155,6 +156,35 @@ class RowTurnsIntegrationTests {
 		readAfterConflict(connect(), "reader", LEASE);
 		assertThat(this.sent).filteredOn(TAKES_TURN).hasSize(1);
 		assertThat(output).doesNotContain(WARNING);
+	}
+
+	/** An open transaction holds back vacuum and schema changes in the whole database. */
+	@Test
+	void postgreSqlEndsTheTransactionOfAPausedInstance() throws SQLException {
+		start(Database.POSTGRESQL);
+		read(connect(), "first", LEASE);
+		Turn paused = new RowTurns(this.table).at(connect(), ID);
+		LockRow row = paused.await(0).row();
+
+		Database.execute(this.dataSource,
+				"set lock_timeout = '30s'; alter table " + this.name + " add column note text");
+
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> paused.write(row, List.of()))
+			.matches(SqlProblem::isDisconnect)
+			.matches((ex) -> SqlProblem.of(ex).isTemporary());
+	}
+
+	@Test
+	void conflictThatSerializableIsolationReportsAsAFailureAlsoLeadsToATurn() throws SQLException {
+		start(Database.POSTGRESQL);
+		read(connect(), "first", LEASE);
+		Connection disturbed = ObservedDataSource.observe(connect(), (sql) -> {
+			if (this.sent.add(sql) && this.sent.size() == 2) {
+				throw new SQLException("could not serialize access due to concurrent update", "40001");
+			}
+		});
+		assertThat(read(disturbed, "reader", LEASE)).isInstanceOf(Acquired.class);
+		assertThat(this.sent).filteredOn(TAKES_TURN).hasSize(1);
 	}
 
 	@ParameterizedTest
