@@ -31,6 +31,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
 
+import dev.distributedlock.benchmarks.harness.ConnectionCounter.Connections;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,9 @@ public final class DelayProxy implements AutoCloseable {
 	 */
 	static final long MAX_LATENESS_NANOS = 200_000;
 
+	/** All instances of a fleet may connect at the same time. */
+	private static final int BACKLOG = 1024;
+
 	private final InetSocketAddress target;
 
 	private final long delayNanos;
@@ -58,6 +62,8 @@ public final class DelayProxy implements AutoCloseable {
 	private final ServerSocketChannel server;
 
 	private final BlockingQueue<Piece> inFlight = new LinkedBlockingQueue<>();
+
+	private final ConnectionCounter connections = new ConnectionCounter();
 
 	private final Thread reader = new Thread(this::readAll, "delay-proxy-reader");
 
@@ -81,7 +87,7 @@ public final class DelayProxy implements AutoCloseable {
 		try {
 			this.selector = Selector.open();
 			this.server = ServerSocketChannel.open();
-			this.server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+			this.server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), BACKLOG);
 			this.server.configureBlocking(false);
 			this.server.register(this.selector, SelectionKey.OP_ACCEPT);
 		}
@@ -101,6 +107,10 @@ public final class DelayProxy implements AutoCloseable {
 	/** Returns what has been delivered so far, in both directions. */
 	Traffic traffic() {
 		return this.traffic;
+	}
+
+	Connections connections() {
+		return this.connections.count();
 	}
 
 	private void readAll() {
@@ -146,6 +156,7 @@ public final class DelayProxy implements AutoCloseable {
 			SocketChannel far = SocketChannel.open(this.target);
 			register(near, far);
 			register(far, near);
+			this.connections.accepted(near);
 		}
 		catch (IOException ex) {
 			// as the server would have done
@@ -173,6 +184,7 @@ public final class DelayProxy implements AutoCloseable {
 		ByteBuffer data = null;
 		if (count >= 0) {
 			data = ByteBuffer.allocate(count).put(buffer.flip()).flip();
+			this.connections.received(from, to);
 		}
 		else {
 			key.cancel();

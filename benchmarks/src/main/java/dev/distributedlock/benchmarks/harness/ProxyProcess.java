@@ -24,6 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import dev.distributedlock.benchmarks.Benchmarks;
+import dev.distributedlock.benchmarks.harness.ConnectionCounter.Connections;
 import dev.distributedlock.benchmarks.harness.DelayProxy.Traffic;
 
 /**
@@ -33,6 +34,8 @@ import dev.distributedlock.benchmarks.harness.DelayProxy.Traffic;
 public final class ProxyProcess implements AutoCloseable {
 
 	private static final Pattern HOST_AND_PORT = Pattern.compile("([\\w.-]+):(\\d+)(?=[/?]|$)");
+
+	private static final String TRAFFIC = "traffic";
 
 	private final ChildProcess process;
 
@@ -60,9 +63,15 @@ public final class ProxyProcess implements AutoCloseable {
 				Duration.ofNanos(Long.parseLong(oneWayNanos)));
 		ChildProcess.tellParent(Integer.toString(proxy.port()));
 		while (true) {
-			questions.take();
-			Traffic traffic = proxy.traffic();
-			ChildProcess.tellParent(traffic.bytes() + " " + traffic.pieces() + " " + traffic.delayNanos());
+			if (questions.take().equals(TRAFFIC)) {
+				Traffic traffic = proxy.traffic();
+				ChildProcess.tellParent(traffic.bytes() + " " + traffic.pieces() + " " + traffic.delayNanos());
+			}
+			else {
+				Connections count = proxy.connections();
+				ChildProcess
+					.tellParent(count.open() + " " + count.peak() + " " + count.opened() + " " + count.requests());
+			}
 		}
 	}
 
@@ -73,9 +82,19 @@ public final class ProxyProcess implements AutoCloseable {
 
 	/** Returns what the proxy has delivered so far. */
 	public Traffic traffic() {
-		this.process.tell("traffic");
-		long[] numbers = Arrays.stream(this.process.hear().split(" ")).mapToLong(Long::parseLong).toArray();
+		long[] numbers = ask(TRAFFIC);
 		return new Traffic(numbers[0], numbers[1], numbers[2]);
+	}
+
+	/** Returns the connections of the clients so far. */
+	public Connections connections() {
+		long[] numbers = ask("connections");
+		return new Connections(numbers[0], numbers[1], numbers[2], numbers[3]);
+	}
+
+	private long[] ask(String question) {
+		this.process.tell(question);
+		return Arrays.stream(this.process.hear().split(" ")).mapToLong(Long::parseLong).toArray();
 	}
 
 	@Override

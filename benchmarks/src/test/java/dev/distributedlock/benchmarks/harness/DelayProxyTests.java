@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -93,6 +94,35 @@ class DelayProxyTests {
 		double observedMicros = (System.nanoTime() - start) / 1000.0;
 		assertThat(this.proxy.traffic().bytes()).isEqualTo(7);
 		assertThat(this.proxy.traffic().roundTripMicros()).isBetween(2 * MIN_NANOS / 1000.0, observedMicros);
+	}
+
+	@Test
+	void requestLastsUntilTheServerSendsSomething() throws IOException {
+		for (int request = 0; request < 3; request++) {
+			send(this.near, this.far);
+			send(this.near, this.far);
+			send(this.far, this.near);
+			send(this.far, this.near);
+		}
+		assertThat(this.proxy.connections().requests()).isEqualTo(3);
+	}
+
+	@Test
+	void closedConnectionStillCountsAsOpenedAndInThePeak() throws IOException {
+		for (int i = 0; i < 2; i++) {
+			try (Socket otherNear = new Socket(InetAddress.getLoopbackAddress(), this.proxy.port());
+					Socket otherFar = this.server.accept()) {
+				send(otherNear, otherFar);
+			}
+			Awaitility.await().until(() -> this.proxy.connections().open() == 1);
+		}
+		assertThat(this.proxy.connections().opened()).isEqualTo(3);
+		assertThat(this.proxy.connections().peak()).isEqualTo(2);
+	}
+
+	private static void send(Socket from, Socket to) throws IOException {
+		from.getOutputStream().write(1);
+		assertThat(to.getInputStream().read()).isEqualTo(1);
 	}
 
 	@Test
