@@ -28,6 +28,7 @@ import dev.distributedlock.benchmarks.scenario.ParallelBenchmark;
 import dev.distributedlock.benchmarks.scenario.RenewalBenchmark;
 import dev.distributedlock.benchmarks.scenario.ScaleBenchmark;
 import dev.distributedlock.benchmarks.scenario.ScaleProcess;
+import dev.distributedlock.benchmarks.scenario.SizingTables;
 import dev.distributedlock.benchmarks.scenario.SummaryBenchmark;
 
 /**
@@ -60,6 +61,7 @@ public final class Benchmarks {
 			case "parallel" -> new ParallelBenchmark(report).run();
 			case "renewal" -> new RenewalBenchmark(report).run();
 			case "scale" -> new ScaleBenchmark(report).run();
+			case "sizing" -> new SizingTables(report).run();
 			case "advice" -> new AdviceReport(report).run();
 			case "behavior" -> new BehaviorTable(report).run();
 			case "failover" -> new FailoverTable(report).run();
@@ -68,7 +70,7 @@ public final class Benchmarks {
 			case HOLDER -> HolderProcess.run(args[1], args[2], args[3], args[4]);
 			default -> {
 				System.err.println("Usage: java [-Drivals=ours,RLock] [-Drtt=600us] [-Dredis.url=redis://host:port] "
-						+ "-jar benchmarks.jar scale|summary|behavior|failover|parallel|renewal|advice");
+						+ "-jar benchmarks.jar scale|sizing|summary|behavior|failover|parallel|renewal|advice");
 				System.err.println("Rivals: " + Rivals.NAMES);
 				System.exit(2);
 			}

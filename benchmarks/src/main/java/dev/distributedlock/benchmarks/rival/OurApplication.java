@@ -39,7 +39,7 @@ import org.springframework.util.ReflectionUtils;
  * An application that uses the starter, so that the benchmark measures the configuration
  * that users get.
  */
-final class OurApplication implements AutoCloseable {
+public final class OurApplication implements AutoCloseable {
 
 	private final ConfigurableApplicationContext context;
 
@@ -64,11 +64,15 @@ final class OurApplication implements AutoCloseable {
 
 	/**
 	 * Starts an application with the default settings of the library.
-	 * @param properties the properties of this application, including the location of
-	 * Redis
+	 * @param properties the properties of this application, which select the store
+	 * @param beans the beans of this application
 	 */
-	OurApplication(Map<String, Object> properties) {
-		this(new SpringApplicationBuilder(Application.class), properties);
+	public OurApplication(Map<String, Object> properties, Object... beans) {
+		this(new SpringApplicationBuilder(Application.class).initializers((context) -> {
+			for (Object bean : beans) {
+				context.getBeanFactory().registerSingleton(bean.getClass().getName(), bean);
+			}
+		}), properties);
 	}
 
 	private OurApplication(SpringApplicationBuilder builder, Map<String, Object> properties) {
@@ -79,7 +83,7 @@ final class OurApplication implements AutoCloseable {
 			.run();
 	}
 
-	LockRegistry registry() {
+	public LockRegistry registry() {
 		return this.context.getBean(LockRegistry.class);
 	}
 
@@ -119,7 +123,8 @@ final class OurApplication implements AutoCloseable {
 
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration(excludeName = { "com.baomidou.lock.spring.boot.autoconfigure.LockAutoConfiguration",
-			"com.baomidou.lock.spring.boot.autoconfigure.RedissonLockAutoConfiguration" })
+			"com.baomidou.lock.spring.boot.autoconfigure.RedissonLockAutoConfiguration",
+			"org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration" })
 	static class Application {
 
 	}

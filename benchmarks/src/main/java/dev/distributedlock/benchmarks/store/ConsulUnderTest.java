@@ -19,10 +19,12 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 import dev.distributedlock.benchmarks.harness.Rival.Lock;
 import dev.distributedlock.benchmarks.rival.ConsulClient;
 import dev.distributedlock.benchmarks.rival.ConsulSessionLock;
+import dev.distributedlock.benchmarks.rival.OurApplication;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.consul.ConsulLockStore;
 import dev.distributedlock.store.consul.ConsulLockStoreOptions;
@@ -67,6 +69,11 @@ final class ConsulUnderTest extends StoreUnderTest {
 	@Override
 	protected Lock open(String rival, String url) {
 		return new ConsulSessionLock(new ConsulClient(url));
+	}
+
+	@Override
+	public OurApplication startApplication(String url) {
+		return new OurApplication(Map.of("distributed-lock.store", "consul", "distributed-lock.consul.url", url));
 	}
 
 	@Override

@@ -22,11 +22,13 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.distributedlock.benchmarks.harness.Rival.Lock;
 import dev.distributedlock.benchmarks.rival.LettuceLocks;
+import dev.distributedlock.benchmarks.rival.OurApplication;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.jdbc.JdbcLockStore;
 import dev.distributedlock.testsupport.DatabaseServer;
@@ -196,6 +198,13 @@ final class DatabaseUnderTest extends StoreUnderTest {
 			lock.lockInterruptibly();
 			return lock::unlock;
 		};
+	}
+
+	@Override
+	public OurApplication startApplication(String url) {
+		return new OurApplication(Map.of("distributed-lock.store", "jdbc", "distributed-lock.jdbc.url", url,
+				"distributed-lock.jdbc.username", this.server.user(), "distributed-lock.jdbc.initialize-schema",
+				"always"));
 	}
 
 	@Override

@@ -18,11 +18,13 @@ package dev.distributedlock.benchmarks.store;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 import dev.distributedlock.benchmarks.harness.Rival.Lock;
+import dev.distributedlock.benchmarks.rival.OurApplication;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.etcd.EtcdLockStore;
 import dev.distributedlock.testsupport.EtcdServer;
@@ -91,6 +93,11 @@ final class EtcdUnderTest extends StoreUnderTest {
 
 	private static ByteSequence bytes(String key) {
 		return ByteSequence.from(key, StandardCharsets.UTF_8);
+	}
+
+	@Override
+	public OurApplication startApplication(String url) {
+		return new OurApplication(Map.of("distributed-lock.store", "etcd", "distributed-lock.etcd.endpoints", url));
 	}
 
 	@Override

@@ -17,13 +17,16 @@ package dev.distributedlock.benchmarks.store;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 import com.mongodb.WriteConcern;
+import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
 import dev.distributedlock.benchmarks.harness.Rival.Lock;
 import dev.distributedlock.benchmarks.rival.LettuceLocks;
+import dev.distributedlock.benchmarks.rival.OurApplication;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.mongodb.MongoLockStore;
 import dev.distributedlock.testsupport.MongoServer;
@@ -38,6 +41,8 @@ final class MongoUnderTest extends StoreUnderTest {
 
 	/** With 32 instances, an attempt each millisecond would overload the server. */
 	private static final String POLLED = "ShedLock every 10 ms";
+
+	private static final String DATABASE = "benchmark";
 
 	private final String url;
 
@@ -54,11 +59,14 @@ final class MongoUnderTest extends StoreUnderTest {
 	}
 
 	private MongoDatabase connect(String url) {
+		return closing(createClient(url)).getDatabase(DATABASE).withWriteConcern(WriteConcern.MAJORITY);
+	}
+
+	private MongoClient createClient(String url) {
 		// Otherwise the driver bypasses a proxy, with the address that the server
 		// reports.
 		String direct = url + (url.contains("?") ? "&" : "?") + "directConnection=true";
-		return closing(MongoClients.create(url.equals(url()) ? url : direct)).getDatabase("benchmark")
-			.withWriteConcern(WriteConcern.MAJORITY);
+		return MongoClients.create(url.equals(url()) ? url : direct);
 	}
 
 	@Override
@@ -81,6 +89,16 @@ final class MongoUnderTest extends StoreUnderTest {
 	protected Lock open(String rival, String url) {
 		LockProvider provider = new MongoLockProvider(connect(url).getCollection("shedLock"));
 		return LettuceLocks.shedLock(provider, 10);
+	}
+
+	@Override
+	public OurApplication startApplication(String url) {
+		// The starter only copies the settings of this client, whose connections must not
+		// count.
+		try (MongoClient client = createClient(url)) {
+			return new OurApplication(
+					Map.of("distributed-lock.store", "mongodb", "distributed-lock.mongodb.database", DATABASE), client);
+		}
 	}
 
 	@Override

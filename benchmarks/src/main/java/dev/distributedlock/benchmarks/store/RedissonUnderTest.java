@@ -16,9 +16,11 @@
 package dev.distributedlock.benchmarks.store;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.benchmarks.harness.Rival.Lock;
+import dev.distributedlock.benchmarks.rival.OurApplication;
 import dev.distributedlock.benchmarks.rival.RedissonLocks;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.redis.RedissonLockStore;
@@ -57,6 +59,12 @@ public final class RedissonUnderTest extends StoreUnderTest {
 	protected Lock open(String rival, String url) {
 		RedissonLocks locks = new RedissonLocks(connect(url));
 		return rival.equals("RFairLock") ? locks.fairLock() : locks.lock();
+	}
+
+	@Override
+	public OurApplication startApplication(String url) {
+		return new OurApplication(Map.of("distributed-lock.store", "redis", "distributed-lock.redis.url", url,
+				"distributed-lock.redis.client", "redisson"));
 	}
 
 	@Override

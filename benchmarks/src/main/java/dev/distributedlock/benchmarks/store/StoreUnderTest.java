@@ -29,6 +29,7 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.benchmarks.harness.Rival.Lock;
+import dev.distributedlock.benchmarks.rival.OurApplication;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.DatabaseServer;
@@ -42,7 +43,7 @@ public abstract class StoreUnderTest implements AutoCloseable {
 	public static final String OURS = "ours";
 
 	/** All names, for messages. */
-	private static final String NAMES = "redis,postgresql,mysql,mariadb,mongodb,etcd,zookeeper,consul";
+	private static final String NAMES = "redis,postgresql,mysql,mariadb,mongodb,etcd,zookeeper,consul,kubernetes";
 
 	/**
 	 * The response timeout, which is long so that a slow machine does not abort a run.
@@ -54,7 +55,7 @@ public abstract class StoreUnderTest implements AutoCloseable {
 
 	/**
 	 * Starts a server without connecting any client.
-	 * @param commitDelay the time to add to each commit; Redis has no commits
+	 * @param commitDelay the time to add to each commit, except on Redis and Kubernetes
 	 */
 	public static StoreUnderTest start(String name, Duration commitDelay) throws Exception {
 		return switch (name) {
@@ -66,6 +67,7 @@ public abstract class StoreUnderTest implements AutoCloseable {
 			case "etcd" -> new EtcdUnderTest(commitDelay);
 			case "zookeeper" -> new ZooKeeperUnderTest(commitDelay);
 			case "consul" -> new ConsulUnderTest(commitDelay);
+			case "kubernetes" -> new KubernetesUnderTest();
 			default -> throw new IllegalArgumentException("No store is named '" + name + "'. Available: " + NAMES);
 		};
 	}
@@ -78,6 +80,12 @@ public abstract class StoreUnderTest implements AutoCloseable {
 
 	/** Opens an instance of an application that uses another library. */
 	protected abstract Lock open(String rival, String url) throws Exception;
+
+	/**
+	 * Starts an application whose starter connects to this store, with default settings.
+	 * The caller closes it.
+	 */
+	public abstract OurApplication startApplication(String url);
 
 	/** Opens an instance of our store. */
 	protected abstract LockStore openStore(String url) throws Exception;

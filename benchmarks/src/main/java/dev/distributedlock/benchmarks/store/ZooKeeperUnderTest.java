@@ -17,8 +17,10 @@ package dev.distributedlock.benchmarks.store;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 import dev.distributedlock.benchmarks.harness.Rival.Lock;
+import dev.distributedlock.benchmarks.rival.OurApplication;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.zookeeper.ZooKeeperLockStore;
 import dev.distributedlock.testsupport.ZooKeeperProcess;
@@ -88,6 +90,12 @@ final class ZooKeeperUnderTest extends StoreUnderTest {
 		catch (Exception ex) {
 			throw new IllegalStateException(ex);
 		}
+	}
+
+	@Override
+	public OurApplication startApplication(String url) {
+		return new OurApplication(
+				Map.of("distributed-lock.store", "zookeeper", "distributed-lock.zookeeper.connect-string", url));
 	}
 
 	@Override

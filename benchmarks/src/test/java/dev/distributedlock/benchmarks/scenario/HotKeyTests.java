@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.benchmarks.harness.Rival.Lock;
+import dev.distributedlock.benchmarks.rival.OurApplication;
 import dev.distributedlock.benchmarks.store.StoreUnderTest;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.memory.InMemoryLockStore;
@@ -76,6 +77,11 @@ class HotKeyTests {
 
 		@Override
 		protected Lock open(String rival, String url) {
+			throw new UnsupportedOperationException();
+		}
+
+		@Override
+		public OurApplication startApplication(String url) {
 			throw new UnsupportedOperationException();
 		}
 

@@ -43,8 +43,9 @@ public final class ZooKeeperProcess implements AutoCloseable {
 	 */
 	public ZooKeeperProcess(Duration commitDelay) throws IOException {
 		Path folder = this.process.folder();
-		Path configuration = Files.write(folder.resolve("zoo.cfg"), List.of("dataDir=" + folder,
-				"clientPortAddress=127.0.0.1", "clientPort=" + this.port, "admin.enableServer=false"));
+		Path configuration = Files.write(folder.resolve("zoo.cfg"),
+				List.of("dataDir=" + folder, "clientPortAddress=127.0.0.1", "clientPort=" + this.port,
+						"admin.enableServer=false", "maxClientCnxns=0"));
 		// Curator leaves a container node for each key. Deleting them in the background
 		// would occupy the disk during later measurements.
 		String keepContainers = "-Dznode.container.checkIntervalMs=" + Integer.MAX_VALUE;
