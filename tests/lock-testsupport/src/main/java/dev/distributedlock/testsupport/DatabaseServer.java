@@ -329,10 +329,11 @@ public abstract class DatabaseServer extends TestServer {
 					List.of("--basedir=" + program.toRealPath().getParent().getParent(), "--datadir=" + data,
 							"--tmpdir=" + data.getParent(), "--loose-innodb-log-file-size=8M"));
 			run(concat(installation(program), common));
+			// The benchmarks need more than the default 151 connections.
 			return concat(List.of(program.toString(), "--no-defaults"), common,
 					List.of("--socket=" + data.resolve("socket"), "--port=" + port, "--bind-address=127.0.0.1",
 							"--loose-mysqlx=OFF", "--skip-log-bin", "--innodb-buffer-pool-size=32M",
-							"--innodb-flush-log-at-trx-commit=2", "--performance-schema=OFF"));
+							"--innodb-flush-log-at-trx-commit=2", "--performance-schema=OFF", "--max-connections=600"));
 		}
 
 		@Override
@@ -356,14 +357,6 @@ public abstract class DatabaseServer extends TestServer {
 		@Override
 		protected String remedy() {
 			return "no program, which .ci/servers mysql fetches with micromamba, or an address such as jdbc:mysql://host/test?user=u&password=p";
-		}
-
-		/**
-		 * The benchmark with 32 instances needs more than the default 151 connections.
-		 */
-		@Override
-		List<String> prepare(Path program, Path data, int port) throws IOException {
-			return concat(super.prepare(program, data, port), List.of("--max-connections=600"));
 		}
 
 		@Override
