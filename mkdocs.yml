@@ -87,6 +87,7 @@ nav:
       - production/alerts.md
       - production/live-page.md
       - production/shutdown.md
+      - production/sizing.md
       - production/changing-stores.md
   - Migration:
       - migration/README.md
