@@ -225,12 +225,16 @@ final class LockRows {
 	private void decide(Connection connection, List<LockCommand<?>> commands, Reader reader) throws SQLException {
 		try (Turn turn = this.turns.at(connection, commands.get(0).id)) {
 			RowDecision decision = RowDecision.of(commands, reader.read(0), this.address);
+			if (this.turns.areExpected(decision)) {
+				decision = RowDecision.of(commands, turn.await(decision.time.now()), this.address);
+			}
 			for (int conflicts = 1; !apply(connection, decision, turn); conflicts++) {
 				if (conflicts == MAX_CONFLICTS) {
 					throw tooManyConflicts();
 				}
 				Reading reading;
 				if (this.turns.suit(decision)) {
+					this.turns.lost(decision);
 					reading = turn.await(decision.time.now());
 				}
 				else {

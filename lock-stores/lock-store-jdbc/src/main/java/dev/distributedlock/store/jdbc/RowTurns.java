@@ -21,6 +21,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -41,7 +43,8 @@ final class RowTurns {
 	/*-
 	 * All readers and permit holders are in one row. If twenty instances read it and then write it,
 	 * one succeeds, and some lose until their callers time out. The losers therefore queue for an
-	 * advisory lock of the database before they read again.
+	 * advisory lock of the database before they read again. For a while, they also queue
+	 * before their first write, or they would keep overtaking the instance whose turn it is.
 	 *
 	 * A turn only avoids conflicts: the write still compares the version. It does not lock the row,
 	 * because an instance that is paused or cut off would then block all renewals. Such an instance
@@ -56,6 +59,14 @@ final class RowTurns {
 	private static final int IDLE_SECONDS = 5;
 
 	private static final long MICROS = TimeUnit.SECONDS.toMicros(SECONDS);
+
+	/** How long after a conflict all commands for a lock wait for a turn, in µs. */
+	private static final long CROWDED_MICROS = 3 * MICROS;
+
+	private static final int MAX_CROWDED = 1_000;
+
+	/** The database clock at the last conflict, by the id of the lock. */
+	private final Map<String, Long> conflicts = new ConcurrentHashMap<>();
 
 	private final LockTable table;
 
@@ -76,6 +87,21 @@ final class RowTurns {
 				|| lock.waiters().stream().anyMatch((waiter) -> !waiter.isExclusive());
 		return shared && !this.unavailable.get() && !decision.needsRow()
 				&& lock.holders().stream().anyMatch((holder) -> holder.until() - decision.time.now() > 2 * MICROS);
+	}
+
+	/** Records that a decision has lost a conflict. */
+	void lost(RowDecision decision) {
+		if (this.conflicts.size() >= MAX_CROWDED) {
+			this.conflicts.clear();
+		}
+		this.conflicts.put(decision.id(), decision.time.now());
+	}
+
+	/** Returns whether a decision should wait for a turn before it has had a conflict. */
+	boolean areExpected(RowDecision decision) {
+		Long conflict = this.conflicts.get(decision.id());
+		return conflict != null && Math.abs(decision.time.now() - conflict) < CROWDED_MICROS && decision.needsWrite()
+				&& suit(decision);
 	}
 
 	/** Returns the turn of a connection at a row, which has not been taken yet. */

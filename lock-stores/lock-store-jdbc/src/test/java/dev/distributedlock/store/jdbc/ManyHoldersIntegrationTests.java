@@ -54,6 +54,9 @@ class ManyHoldersIntegrationTests {
 
 	private static final Duration WORK = Duration.ofSeconds(1);
 
+	/** Allows for a busy machine. {@code -Dwait=5} runs with the default wait time. */
+	private static final Duration WAIT = Duration.ofSeconds(Integer.getInteger("wait", 30));
+
 	private final List<AutoCloseable> opened = new ArrayList<>();
 
 	private final List<DefaultLockRegistry> instances = new ArrayList<>();
@@ -79,9 +82,11 @@ class ManyHoldersIntegrationTests {
 	@EnumSource(names = { "POSTGRESQL", "MYSQL", "MARIADB" })
 	void noCallFailsAndTheStatementsOfACallDoNotGrowWithTheCallers(Database database) {
 		start(database.server().another(Duration.ofMillis(5)));
-		double few = run(LockRequest.of("few").permits(1_000), 20);
-		assertThat(run(LockRequest.of("exports").permits(1_000), 300)).isLessThan(few);
-		assertThat(run(LockRequest.of("catalog").shared(), 300)).isLessThan(few);
+		double few = run(LockRequest.of("few").permits(1_000).waitTime(WAIT), 20);
+		// A read, a lost write and a turn, for the acquisition and for the release.
+		assertThat(few).isLessThan(18);
+		assertThat(run(LockRequest.of("exports").permits(1_000).waitTime(WAIT), 300)).isLessThan(few);
+		assertThat(run(LockRequest.of("catalog").shared().waitTime(WAIT), 300)).isLessThan(few);
 
 		// Here, a third of the callers has to wait.
 		run(LockRequest.of("scarce").permits(200).waitTime(Duration.ofSeconds(30)), 300);

@@ -30,6 +30,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.jdbc.LockCommand.Attempt;
+import dev.distributedlock.store.jdbc.LockTable.Reading;
 import dev.distributedlock.store.jdbc.RowTurns.Turn;
 import dev.distributedlock.testsupport.DatabaseServer;
 import dev.distributedlock.testsupport.PgBouncerServer;
@@ -140,6 +141,25 @@ class RowTurnsIntegrationTests {
 				Integer.class))
 			.isZero();
 		assertThat(output).doesNotContain(WARNING);
+	}
+
+	@Test
+	void commandAfterARecentConflictDoesNotOvertakeThoseThatWait() throws SQLException {
+		start(Database.POSTGRESQL);
+		read(connect(), "first", LEASE);
+		Reading reading = this.table.read(connect(), ID);
+		RowTurns turns = new RowTurns(this.table);
+		assertThat(turns.areExpected(decide(reading, 0))).isFalse();
+		turns.lost(decide(reading, 0));
+		assertThat(turns.areExpected(decide(reading, 2))).isTrue();
+		assertThat(turns.areExpected(decide(reading, 3))).isFalse();
+	}
+
+	private static RowDecision decide(Reading reading, int secondsLater) {
+		Attempt attempt = new Attempt(new AcquireCommand(KEY, "next", "shop", LEASE, false, 1, LockRequest.SHARED),
+				false);
+		return RowDecision.of(List.of(attempt), new Reading(reading.row(), reading.now() + secondsLater * 1_000_000L),
+				LockTable.NOWHERE);
 	}
 
 	/** The paused instance has the turns of all seconds in which the test may run. */
