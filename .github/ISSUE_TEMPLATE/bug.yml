@@ -13,7 +13,7 @@ body:
     id: versions
     attributes:
       label: Versions
-      placeholder: library 0.1.0, Spring Boot 4.2.0, JDK 17
+      placeholder: library 0.1.0, Spring Boot 4.2.1, JDK 17
     validations:
       required: true
   - type: textarea
