@@ -15,8 +15,10 @@
  */
 package dev.distributedlock.interceptor;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -24,6 +26,7 @@ import dev.distributedlock.annotation.ScheduledLock;
 import dev.distributedlock.interceptor.InvalidLockDeclarationException.Mistake;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -37,6 +40,11 @@ import org.springframework.util.ClassUtils;
  * @param annotation the annotation as written, such as {@code @ScheduledLock}
  */
 public record DeclarationSite(Method method, Class<?> type, String annotation) {
+
+	/** The listener annotations of Kafka, RabbitMQ, JMS, Pulsar and SQS contain it. */
+	private static final String MESSAGE_MAPPING = "org.springframework.messaging.handler.annotation.MessageMapping";
+
+	private static final String SERVICE_ACTIVATOR = "org.springframework.integration.annotation.ServiceActivator";
 
 	/**
 	 * Returns the package, class and method, and the bean class if it differs.
@@ -64,6 +72,20 @@ public record DeclarationSite(Method method, Class<?> type, String annotation) {
 	/** Returns whether a method has {@link Scheduled}. */
 	public static boolean isScheduled(Method method) {
 		return MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).isPresent(Scheduled.class);
+	}
+
+	/**
+	 * Returns the annotation that makes a method a message listener.
+	 * @param method any method
+	 * @return a meta-annotation of the annotation in the source, or that one itself;
+	 * empty if the method is not a message listener
+	 */
+	public static Optional<MergedAnnotation<Annotation>> messageListener(Method method) {
+		return MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)
+			.stream()
+			.filter((annotation) -> annotation.getType().getName().equals(SERVICE_ACTIVATOR)
+					|| (annotation.getType().getName().equals(MESSAGE_MAPPING) && annotation.isMetaPresent()))
+			.findFirst();
 	}
 
 	/** Returns the name of a lock without a declared name: {@code OrderService.pay}. */

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
+import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.TypeHierarchy;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
@@ -40,11 +41,6 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 final class CallersReport implements StartupCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(CallersReport.class);
-
-	/** The listener annotations of Kafka, RabbitMQ, JMS, Pulsar and SQS contain it. */
-	private static final String MESSAGE_MAPPING = "org.springframework.messaging.handler.annotation.MessageMapping";
-
-	private static final String SERVICE_ACTIVATOR = "org.springframework.integration.annotation.ServiceActivator";
 
 	private static final Set<String> BATCH_STEPS = Set.of("org.springframework.batch.core.step.tasklet.Tasklet",
 			"org.springframework.batch.item.ItemWriter", "org.springframework.batch.infrastructure.item.ItemWriter");
@@ -89,12 +85,7 @@ final class CallersReport implements StartupCheck {
 
 	/** Returns the annotation of a message listener, as written in the source. */
 	static Optional<String> messageListener(Method method) {
-		return MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)
-			.stream()
-			.filter((annotation) -> annotation.getType().getName().equals(SERVICE_ACTIVATOR)
-					|| (annotation.getType().getName().equals(MESSAGE_MAPPING) && annotation.isMetaPresent()))
-			.findFirst()
-			.map(CallersReport::written);
+		return DeclarationSite.messageListener(method).map(CallersReport::written);
 	}
 
 	/**
