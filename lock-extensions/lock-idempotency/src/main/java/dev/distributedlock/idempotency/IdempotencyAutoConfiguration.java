@@ -100,7 +100,7 @@ public final class IdempotencyAutoConfiguration {
 	@Bean("dev.distributedlock.idempotencyStartup")
 	IdempotencyStartup distributedLockIdempotencyStartup(LockedMethodSource operations,
 			ObjectProvider<IdempotentCalls> calls, ConfigurableListableBeanFactory beans) {
-		return new IdempotencyStartup(operations, calls, new SharedResultsReport(beans),
+		return new IdempotencyStartup(operations, calls, new SharedResultsReport(beans), new ListenersCheck(beans),
 				new TimerThread("distributed-lock-answers"));
 	}
 

@@ -54,15 +54,18 @@ final class IdempotencyStartup implements SmartInitializingSingleton, AutoClosea
 
 	private final SharedResultsReport sharedResults;
 
+	private final ListenersCheck listeners;
+
 	private final TimerThread timer;
 
 	private volatile boolean closed;
 
 	IdempotencyStartup(LockedMethodSource operations, ObjectProvider<IdempotentCalls> calls,
-			SharedResultsReport sharedResults, TimerThread timer) {
+			SharedResultsReport sharedResults, ListenersCheck listeners, TimerThread timer) {
 		this.operations = operations;
 		this.calls = calls;
 		this.sharedResults = sharedResults;
+		this.listeners = listeners;
 		this.timer = timer;
 	}
 
@@ -79,6 +82,7 @@ final class IdempotencyStartup implements SmartInitializingSingleton, AutoClosea
 		if (methods.isEmpty()) {
 			return;
 		}
+		methods.values().forEach(this.listeners::check);
 		this.sharedResults.log(byClass);
 		IdempotentCalls prepared = this.calls.getObject();
 		methods.values().forEach(prepared.json()::checkType);
@@ -125,11 +129,16 @@ final class IdempotencyStartup implements SmartInitializingSingleton, AutoClosea
 	private static void reportFields(IdempotentMethod method) {
 		DeclarationSite site = method.lock().declaration();
 		for (Parameter parameter : site.method().getParameters()) {
+			if (Messages.contentOf(parameter.getType()).isPresent()) {
+				continue;
+			}
 			for (Field field : DataFields.of(parameter.getType()).fields()) {
+				String path = parameter.getName() + "." + field.getName();
 				IncomparableTypes.remedy(ResolvableType.forField(field))
+					.filter((remedy) -> Collections.disjoint(method.ignored(), List.of(parameter.getName(), path)))
 					.ifPresent((remedy) -> logger.warn(
-							"Calls to {} will fail if '{}.{}' is set, because it cannot be compared with that of a repeated call. {}",
-							site.location(), parameter.getName(), field.getName(), remedy));
+							"Calls to {} will fail if '{}' is set, because it cannot be compared with that of a repeated call. {}",
+							site.location(), path, remedy));
 			}
 		}
 	}

@@ -53,7 +53,13 @@ import org.springframework.transaction.annotation.Transactional;
  * fields without a getter and a setter. Lazy associations are not loaded. A signed-in
  * user is compared without the token and the session. A parameter that is not a value,
  * such as a servlet request or a stream, fails at startup. Such an object inside an
- * argument causes an {@link IllegalStateException} before the method runs.
+ * argument causes an {@link IllegalStateException} before the method runs. Use
+ * {@link #ignore()} to leave a parameter or a field out.
+ * <p>
+ * A message of Spring Messaging, AMQP, Kafka or JMS is compared by its content, without
+ * its headers, so a tenant in a header belongs in the key. Spring AMQP and Spring Kafka
+ * do not redeliver a message whose call is rejected, unless it is one of a batch. A
+ * parameter for manual acknowledgments fails at startup.
  * <p>
  * Short arguments can be recovered from their stored digests unless
  * {@code distributed-lock.secret} is set.
@@ -105,5 +111,18 @@ public @interface Idempotent {
 	 * @return the retention time, at least one second
 	 */
 	String retention() default "24h";
+
+	/**
+	 * The parameters and fields that may differ in a repeated call, such as a field that
+	 * defaults to the current time. Each path is written as the log of a rejected call
+	 * shows it: the name of a parameter, followed by names of fields, without indexes or
+	 * keys of maps, as in {@code order.lines.added}. Everything below a path is left out,
+	 * too. A path that cannot exist fails at startup.
+	 * <p>
+	 * A call that differs only there gets the result of the first one. The signed-in user
+	 * is always compared, and the {@linkplain #key() key} is not affected.
+	 * @return the paths
+	 */
+	String[] ignore() default {};
 
 }

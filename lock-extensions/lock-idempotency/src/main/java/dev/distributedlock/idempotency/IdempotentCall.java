@@ -101,7 +101,7 @@ final class IdempotentCall implements RowLock {
 		TransactionStatus transaction = requireTransaction();
 		// Before the method runs, which may change its arguments.
 		this.request = RequestDigests.of(this.method.lock().declaration().method(), this.key.toString(),
-				call.getArguments());
+				call.getArguments(), this.method.ignored());
 		boolean own = canRestart(call, transaction);
 		this.claim = this.calls.claim(this.id, this.method, transaction, scope(own),
 				new Wait(left, contended ? Duration.ZERO : MIN_WAIT));

@@ -184,11 +184,16 @@ final class IdempotentCalls {
 		String outcome = "rejected";
 		try {
 			if (!sameRequest) {
-				throw new IdempotencyMismatchException(method.name());
+				throw new IdempotencyMismatchException(method.name(),
+						Redelivery.prevent(method, "its key was used for a different call", null));
 			}
 			Object result = this.json.read(method, known.json());
 			outcome = "repeated";
 			return result;
+		}
+		catch (ResultNotReplayableException ex) {
+			throw new ResultNotReplayableException(method.name(),
+					Redelivery.prevent(method, "the result of its first call cannot be replayed", ex.getCause()));
 		}
 		finally {
 			this.outcomes.add(method.name(), outcome, 1);

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -61,12 +62,13 @@ import org.springframework.util.ClassUtils;
  * @param name the namespace of its keys
  * @param lock the lock that {@link Idempotent} declares
  * @param retention how long its results are retained
+ * @param ignored the paths in its arguments that are not compared
  * @param resultType its return type, as resolved for the bean class
  * @param transaction its transaction, rolled back after all exceptions but those that
  * {@link org.springframework.transaction.annotation.Transactional#noRollbackFor()} names
  * @param view the {@link JsonView} of its responses, if it has one
  */
-record IdempotentMethod(String name, DeclaredLock lock, Duration retention, Type resultType,
+record IdempotentMethod(String name, DeclaredLock lock, Duration retention, Set<String> ignored, Type resultType,
 		TransactionAttribute transaction, @Nullable Class<?> view) {
 
 	private static final Set<String> UNKEPT = Set.of("org.springframework.http.HttpEntity", "java.io.InputStream",
@@ -83,7 +85,14 @@ record IdempotentMethod(String name, DeclaredLock lock, Duration retention, Type
 			.findFirst()
 			.map((declared) -> new IdempotentMethod(strings.resolve("name", declared.name(), site),
 					lock(declared, operation, site, strings), retention(declared.retention(), site, strings),
-					resolve(site.method().getGenericReturnType(), site.type()), transaction(site), view(site)));
+					ignored(declared, site), resolve(site.method().getGenericReturnType(), site.type()),
+					transaction(site), view(site)));
+	}
+
+	private static Set<String> ignored(Idempotent declared, DeclarationSite site) {
+		Set<String> paths = new TreeSet<>(List.of(declared.ignore()));
+		paths.addAll(Messages.deliveryParameters(site.method()));
+		return paths;
 	}
 
 	/**
@@ -137,17 +146,24 @@ record IdempotentMethod(String name, DeclaredLock lock, Duration retention, Type
 		return (body.toClass() != Object.class) ? body.getType() : Object.class;
 	}
 
-	/** Rejects parameters whose arguments can never be compared. */
+	/** Rejects parameters that can never be compared, and paths that cannot exist. */
 	void checkParameters() {
 		DeclarationSite site = this.lock.declaration();
 		for (int i = 0; i < site.method().getParameterCount(); i++) {
 			ResolvableType type = ResolvableType.forMethodParameter(site.method(), i, site.type());
-			Optional<String> remedy = IncomparableTypes.remedy(type);
-			if (remedy.isPresent()) {
-				throw site.invalid("the parameter '" + site.method().getParameters()[i].getName() + "'",
-						"is a " + type + ", which cannot be compared with that of a repeated call", remedy.get());
+			String name = site.method().getParameters()[i].getName();
+			String remedy = IncomparableTypes.remedy(type).orElse(null);
+			if (IncomparableTypes.ACKNOWLEDGMENT.equals(remedy)) {
+				throw site.invalid("the parameter '" + name + "'", "is a " + type + ", which can acknowledge a message",
+						IncomparableTypes.ACKNOWLEDGMENT);
+			}
+			if (remedy != null && !this.ignored.contains(name)) {
+				throw site.invalid("the parameter '" + name + "'",
+						"is a " + type + ", which cannot be compared with that of a repeated call",
+						remedy + " If the result does not depend on it, add ignore = \"" + name + "\".");
 			}
 		}
+		this.ignored.forEach(new IgnoredPaths(site)::check);
 	}
 
 	/** Rejects results that would lose part of their state when replayed. */

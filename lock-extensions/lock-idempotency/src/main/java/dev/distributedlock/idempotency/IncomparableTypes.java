@@ -38,7 +38,18 @@ final class IncomparableTypes {
 	private static final String CONTENT = "Pass the content as a byte[], for example with @RequestBody or @RequestPart. "
 			+ "For several files or a form, read the content in the controller, and move @Idempotent to a service method.";
 
+	static final String ACKNOWLEDGMENT = "A duplicate does not run the method, so it would never be acknowledged. "
+			+ "Let the container acknowledge messages, or move @Idempotent to a service method, which the listener "
+			+ "calls with the payload before it acknowledges the message.";
+
 	private static final Map<String, String> REMEDIES = Map.ofEntries(
+			Map.entry("com.rabbitmq.client.Channel", ACKNOWLEDGMENT),
+			Map.entry("org.springframework.amqp.core.AmqpAcknowledgment", ACKNOWLEDGMENT),
+			Map.entry("org.springframework.kafka.support.Acknowledgment", ACKNOWLEDGMENT),
+			Map.entry("org.apache.kafka.clients.consumer.Consumer", ACKNOWLEDGMENT),
+			Map.entry("jakarta.jms.Session", ACKNOWLEDGMENT),
+			Map.entry("jakarta.jms.StreamMessage",
+					"Read the message in the listener, and move @Idempotent to a service method."),
 			Map.entry("jakarta.servlet.ServletRequest", REQUEST),
 			Map.entry("jakarta.servlet.http.HttpSession", REQUEST),
 			Map.entry("org.springframework.web.context.request.RequestAttributes", REQUEST),

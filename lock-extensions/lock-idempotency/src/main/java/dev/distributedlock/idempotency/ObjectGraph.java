@@ -95,6 +95,8 @@ final class ObjectGraph {
 
 	private final boolean result;
 
+	private final Set<String> ignored;
+
 	private final IdentityHashMap<Object, Integer> ancestors = new IdentityHashMap<>();
 
 	private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -109,22 +111,25 @@ final class ObjectGraph {
 
 	private PathDigests digests = new PathDigests();
 
-	private ObjectGraph(boolean result) {
+	private ObjectGraph(boolean result, Set<String> ignored) {
 		this.result = result;
+		this.ignored = ignored;
 	}
 
 	/**
 	 * Returns the digests of an argument by path. {@code 10.0} and {@code 10.00} are the
 	 * same amount, as in keys.
+	 * @param ignored the paths that are left out, with everything below them
 	 * @throws UnreadableException if a part of it is not a value
 	 */
-	static SortedMap<String, String> ofArgument(String name, ResolvableType declared, @Nullable Object value) {
-		return new ObjectGraph(false).digests(name, declared, value);
+	static SortedMap<String, String> ofArgument(String name, ResolvableType declared, @Nullable Object value,
+			Set<String> ignored) {
+		return new ObjectGraph(false, ignored).digests(name, declared, value);
 	}
 
 	/** Returns the digests of a part of a {@link Users user} by path. */
 	static SortedMap<String, String> ofUser(String name, @Nullable Object value) {
-		ObjectGraph graph = new ObjectGraph(false);
+		ObjectGraph graph = new ObjectGraph(false, Set.of());
 		graph.inUser = true;
 		return graph.digests(name, ResolvableType.NONE, value);
 	}
@@ -134,7 +139,13 @@ final class ObjectGraph {
 	 * @throws UnreadableException if a part of it is not a value
 	 */
 	static SortedMap<String, String> ofResult(ResolvableType declared, @Nullable Object value) {
-		return new ObjectGraph(true).digests("result", declared, value);
+		return new ObjectGraph(true, Set.of()).digests("result", declared, value);
+	}
+
+	/** Returns whether the fields of a class have their own paths. */
+	static boolean isComparedByFields(Class<?> type) {
+		return !type.isEnum() && !Messages.isBatch(type)
+				&& DataFields.of(type).hierarchy().stream().map(Class::getName).noneMatch(ACCESSORS::containsKey);
 	}
 
 	private SortedMap<String, String> digests(String path, ResolvableType declared, @Nullable Object value) {
@@ -147,6 +158,9 @@ final class ObjectGraph {
 	}
 
 	private void add(String path, ResolvableType declared, @Nullable Object value) {
+		if (this.ignored.contains(path)) {
+			return;
+		}
 		if (value == null) {
 			write(path, "null");
 			return;
@@ -169,7 +183,9 @@ final class ObjectGraph {
 			}
 			else {
 				enter(path, value);
-				addParts(path, declared, value);
+				if (this.result || !addMessage(path, declared, value)) {
+					addParts(path, declared, value);
+				}
 				this.ancestors.remove(value);
 			}
 		}
@@ -212,6 +228,26 @@ final class ObjectGraph {
 		}
 		this.revisiting = this.revisiting || !this.visited.add(value);
 		this.ancestors.put(value, this.ancestors.size());
+	}
+
+	/** Adds the content of a message or a batch, and returns whether the value is one. */
+	private boolean addMessage(String path, ResolvableType declared, Object value) throws ReflectiveOperationException {
+		if (Messages.isBatch(value.getClass())) {
+			write(path, "batch");
+			((Iterable<?>) value).forEach((each) -> add(path, declared.as(Iterable.class).getGeneric(0), each));
+			write(path, "end");
+			return true;
+		}
+		Messages.Content content = Messages.contentOf(value.getClass()).orElse(null);
+		if (content == null) {
+			return false;
+		}
+		// Not its class, which may depend on how the message was received.
+		write(path, "message " + content.type().getName());
+		for (Messages.Part part : content.parts()) {
+			add(this.digests.below(path, part.name()), content.typeOf(part, declared), content.valueOf(part, value));
+		}
+		return true;
 	}
 
 	private void addParts(String path, ResolvableType declared, Object value) throws ReflectiveOperationException {

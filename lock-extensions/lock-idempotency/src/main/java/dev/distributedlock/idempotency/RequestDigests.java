@@ -64,14 +64,15 @@ final class RequestDigests {
 	/**
 	 * Returns the digests of a call.
 	 * @param key the key of the call, which is the salt of the digests
+	 * @param ignored the paths in the arguments that are left out
 	 * @throws IllegalStateException if an argument is not a value
 	 */
-	static String of(Method method, String key, @Nullable Object[] arguments) {
+	static String of(Method method, String key, @Nullable Object[] arguments, Set<String> ignored) {
 		Map<String, String> found = new TreeMap<>();
 		try {
 			for (int i = 0; i < arguments.length; i++) {
 				found.putAll(ObjectGraph.ofArgument(method.getParameters()[i].getName(),
-						ResolvableType.forMethodParameter(method, i), arguments[i]));
+						ResolvableType.forMethodParameter(method, i), arguments[i], ignored));
 			}
 			if (SECURITY) {
 				found.put(USER, user());
@@ -81,8 +82,8 @@ final class RequestDigests {
 		catch (UnreadableException ex) {
 			throw new IllegalStateException("The arguments of " + DeclarationSite.location(method)
 					+ " cannot be compared with those of a repeated call, because " + ex.getMessage()
-					+ ": pass values, not requests, streams or services. If a field is not part of the request, make "
-					+ "it transient and remove its getter and setter", ex.getCause());
+					+ ": pass values, not requests, streams or services. If a field is not part of the request, add "
+					+ "its path to the attribute 'ignore' of @Idempotent", ex.getCause());
 		}
 		return found.entrySet()
 			.stream()

@@ -18,6 +18,7 @@ package dev.distributedlock.idempotency;
 import java.security.Principal;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
 
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +42,8 @@ class AuthenticationArgumentTests {
 	private static Map<String, String> digests(String factor, long second) {
 		return ObjectGraph.ofArgument("user", ResolvableType.forClass(Principal.class),
 				new TestingAuthenticationToken("ann", "",
-						FactorGrantedAuthority.withAuthority(factor).issuedAt(Instant.ofEpochSecond(second)).build()));
+						FactorGrantedAuthority.withAuthority(factor).issuedAt(Instant.ofEpochSecond(second)).build()),
+				Set.of());
 	}
 
 }

@@ -119,7 +119,7 @@ class GeneratedTypesTests {
 		for (JsonMapper mapper : MAPPERS) {
 			ResultJson json = new ResultJson(mapper);
 			assertForAllTypes((type, seed) -> {
-				IdempotentMethod method = new IdempotentMethod("generated-" + seed, null, Duration.ofDays(1),
+				IdempotentMethod method = new IdempotentMethod("generated-" + seed, null, Duration.ofDays(1), Set.of(),
 						type(type), new DefaultTransactionAttribute(), null);
 				Object first = create(type, new Choices(seed, -1, seed % 2 == 0));
 				int before = output.length();
@@ -170,7 +170,7 @@ class GeneratedTypesTests {
 
 	private static String request(Object argument) {
 		Method method = ClassUtils.getMethod(Choices.class, "describe", Object.class);
-		return RequestDigests.of(method, "7", new Object[] { argument });
+		return RequestDigests.of(method, "7", new Object[] { argument }, Set.of());
 	}
 
 	private interface Property {

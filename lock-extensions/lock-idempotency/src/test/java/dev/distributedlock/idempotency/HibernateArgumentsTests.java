@@ -17,6 +17,7 @@ package dev.distributedlock.idempotency;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 
 import jakarta.persistence.ElementCollection;
@@ -138,7 +139,7 @@ class HibernateArgumentsTests {
 
 	private static String request(Object argument) {
 		return RequestDigests.of(ClassUtils.getMethod(Choices.class, "describe", Object.class), "7",
-				new Object[] { argument });
+				new Object[] { argument }, Set.of());
 	}
 
 	@Entity(name = "customer")

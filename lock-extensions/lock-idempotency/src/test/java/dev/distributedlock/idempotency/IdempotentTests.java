@@ -74,7 +74,9 @@ class IdempotentTests {
 			"waitTime",
 			(context) -> assertThat(context.getBean(LockDefinitions.class).all())
 				.extracting((lock) -> lock.options().waitTime())
-				.contains(Duration.ofSeconds(7)));
+				.contains(Duration.ofSeconds(7)),
+			"ignore", (context) -> assertThat(context.getBean(Payments.class).tip("7", Instant.EPOCH))
+				.isEqualTo(context.getBean(Payments.class).tip("7", Instant.MAX)));
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner().withBean(Payments.class)
 		.withPropertyValues("distributed-lock.store=none")
@@ -179,7 +181,7 @@ class IdempotentTests {
 			.pay(new PaymentId("eu", 7), new Payment(new BigDecimal("1.50"), List.of("tea"), Set.of(DayOfWeek.MONDAY),
 					Map.of("at", Instant.EPOCH), null));
 		return new JdbcTemplate(context.getBean(DataSource.class))
-			.queryForObject("select " + column + " from distributed_lock_result", String.class);
+			.queryForObject("select " + column + " from distributed_lock_result where name = 'pay'", String.class);
 	}
 
 	record PaymentId(String shop, long number) {
@@ -195,6 +197,12 @@ class IdempotentTests {
 		@Idempotent(name = "${lock-name:pay}", key = "#id", waitTime = "7s", retention = "${retention:7d}")
 		public int pay(PaymentId id, Payment payment) {
 			return 1;
+		}
+
+		@Transactional
+		@Idempotent(name = "tip", key = "#key", ignore = "sent")
+		public UUID tip(String key, Instant sent) {
+			return UUID.randomUUID();
 		}
 
 		@Transactional

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -146,7 +147,7 @@ class LargeValuesTests {
 
 	private static String request(Object argument) {
 		return RequestDigests.of(ClassUtils.getMethod(Choices.class, "describe", Object.class), "7",
-				new Object[] { argument });
+				new Object[] { argument }, Set.of());
 	}
 
 	enum Shape {

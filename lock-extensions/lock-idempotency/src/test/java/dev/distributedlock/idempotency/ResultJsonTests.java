@@ -266,8 +266,8 @@ class ResultJsonTests {
 	}
 
 	static IdempotentMethod returning(Type type) {
-		return new IdempotentMethod("payments", null, Duration.ofDays(1), type, new DefaultTransactionAttribute(),
-				null);
+		return new IdempotentMethod("payments", null, Duration.ofDays(1), Set.of(), type,
+				new DefaultTransactionAttribute(), null);
 	}
 
 	record Masked(@JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String number) {
