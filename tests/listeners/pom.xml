@@ -8,7 +8,7 @@
 	</parent>
 	<artifactId>lock-listener-tests</artifactId>
 	<name>Distributed Lock: listener recipe tests</name>
-	<description>Applications without a web server: listeners during a store outage, and command-line programs</description>
+	<description>Applications without a web server: listeners with duplicates and outages, and command-line programs</description>
 
 	<dependencies>
 		<dependency>
@@ -23,7 +23,22 @@
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
-			<artifactId>spring-boot-jdbc</artifactId>
+			<artifactId>spring-boot-starter-jdbc</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.postgresql</groupId>
+			<artifactId>postgresql</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework</groupId>
+			<artifactId>spring-jms</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.apache.artemis</groupId>
+			<artifactId>artemis-jakarta-server</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -119,6 +134,9 @@
 							<testIncludes>
 								<include>dev/distributedlock/**/*.java</include>
 								<include>com/example/shop/recipes/*Redelivery.java</include>
+								<include>com/example/shop/recipes/*DeadLetters.java</include>
+								<include>com/example/shop/recipes/Payout*.java</include>
+								<include>com/example/shop/recipes/Failures.java</include>
 							</testIncludes>
 						</configuration>
 					</execution>

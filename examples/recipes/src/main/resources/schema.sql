@@ -10,3 +10,4 @@ create table quota (customer varchar(50) primary key, used int not null, allowed
 create table account (id bigint primary key, cents bigint not null);
 create table checkpoint (sku varchar(50) not null);
 create table invoice (customer bigint not null, number bigint not null, sent boolean default false not null);
+create table payout (reference varchar(100) not null, cents bigint not null);

@@ -1,6 +1,5 @@
 package com.example.shop.recipes;
 
-import dev.distributedlock.DistributedLockException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -21,14 +20,14 @@ public class KafkaRedelivery {
 	@Bean
 	DefaultErrorHandler kafkaErrorHandler() {
 		DefaultErrorHandler handler = new DefaultErrorHandler((record, failure) -> {
-			if (DistributedLockException.hasTemporaryCause(failure)) {
+			if (Failures.isTemporary(failure)) {
 				// Spring Kafka 4.0.0 gets here with a batch, for which it ignores the back-off function.
 				throw new KafkaException("The record will be redelivered", failure);
 			}
 			logger.error("Discarded " + KafkaUtils.format(record), failure);
 		});
 		BackOff everySecond = new FixedBackOff(1_000, FixedBackOff.UNLIMITED_ATTEMPTS);
-		handler.setBackOffFunction((record, failure) -> DistributedLockException.hasTemporaryCause(failure) ? everySecond : null);
+		handler.setBackOffFunction((record, failure) -> Failures.isTemporary(failure) ? everySecond : null);
 		// Otherwise a batch keeps its unlimited attempts when it later fails for another reason.
 		handler.setResetStateOnExceptionChange(true);
 		return handler;

@@ -1,7 +1,5 @@
 package com.example.shop.recipes;
 
-import dev.distributedlock.DistributedLockException;
-
 import org.springframework.amqp.ImmediateRequeueAmqpException;
 import org.springframework.amqp.rabbit.retry.MessageRecoverer;
 import org.springframework.amqp.rabbit.retry.RejectAndDontRequeueRecoverer;
@@ -16,7 +14,7 @@ public class RabbitRedelivery {
 	MessageRecoverer rabbitRecoverer() {
 		MessageRecoverer reject = new RejectAndDontRequeueRecoverer();
 		return (message, failure) -> {
-			if (DistributedLockException.hasTemporaryCause(failure)) {
+			if (Failures.isTemporary(failure)) {
 				throw new ImmediateRequeueAmqpException(failure);
 			}
 			reject.recover(message, failure);

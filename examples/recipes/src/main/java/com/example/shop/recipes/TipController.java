@@ -1,6 +1,7 @@
 package com.example.shop.recipes;
 
 import java.net.URI;
+import java.time.Instant;
 import java.util.UUID;
 
 import dev.distributedlock.idempotency.Idempotent;
@@ -40,6 +41,24 @@ public class TipController {
 		return save(tip);
 	}
 	// end::optional[]
+
+	// tag::ignore[]
+	@PostMapping("/traced-tips")
+	@Transactional
+	@Idempotent(name = "traced-tips", key = "#key", ignore = { "tip.received", "traceId" })
+	public Receipt tracedTip(@RequestHeader("Idempotency-Key") String key, @RequestBody TimedTip tip,
+			@RequestHeader("X-Trace-Id") String traceId) {
+		return save(new Tip(tip.cents));
+	}
+
+	public static class TimedTip {
+
+		public long cents;
+
+		public Instant received = Instant.now();
+
+	}
+	// end::ignore[]
 
 	// tag::own[]
 	@PostMapping("/table-tips")
