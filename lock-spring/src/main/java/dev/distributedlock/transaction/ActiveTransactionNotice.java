@@ -38,10 +38,12 @@ final class ActiveTransactionNotice {
 
 	private static final Logger logger = LoggerFactory.getLogger(ActiveTransactionNotice.class);
 
-	private static final String FIX = "Begin the transaction inside the lock: call the method outside of "
-			+ "transactions, or, if its own @Transactional began the transaction, follow the startup warning about "
-			+ "the transaction advice order. If a listener or a framework begins it, and the lock protects only "
-			+ "the database of that transaction, use @DistributedLock(inTransaction = true) and acquire the lock before the first query.";
+	private static final String FIX = "Begin the transaction inside the lock: acquire the lock outside of "
+			+ "transactions, and use a @Transactional method or a TransactionTemplate under it. If one method has "
+			+ "both @DistributedLock and @Transactional, distributed-lock.aop.order must not be greater than the "
+			+ "order of the transaction advice. If a listener or a framework begins the transaction, "
+			+ "and the lock protects only the database of that transaction, use "
+			+ "@DistributedLock(inTransaction = true) and acquire the lock before the first query.";
 
 	// Bounds memory use if the application generates lock names dynamically.
 	private static final int LIMIT = 1_000;

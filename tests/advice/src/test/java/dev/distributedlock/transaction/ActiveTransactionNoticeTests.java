@@ -15,6 +15,8 @@
  */
 package dev.distributedlock.transaction;
 
+import dev.distributedlock.LockOperations;
+import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -22,7 +24,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -44,6 +48,20 @@ class ActiveTransactionNoticeTests {
 					"Payments.pay(String) takes lock [payments] inside transaction '" + Shop.class.getName()
 							+ ".checkout', which is already active. The lock is held until the " + "transaction ends.");
 			assertThat(output).containsOnlyOnce("Payments.refund(String) takes lock [payments]");
+			assertThat(output).contains("acquire the lock outside of transactions", "distributed-lock.aop.order")
+				.doesNotContain("startup warning");
+		});
+	}
+
+	@Test
+	void lockInCodeGetsARemedyInsteadOfAReferenceToAStartupWarning(CapturedOutput output) {
+		this.runner.run((context) -> {
+			LockOperations locks = context.getBean(LockOperations.class);
+			new TransactionTemplate(context.getBean(PlatformTransactionManager.class))
+				.executeWithoutResult((status) -> locks.execute(LockRequest.of("payments", "a"), (lease) -> "paid"));
+			assertThat(output).contains("takes lock [payments] inside transaction")
+				.doesNotContain("startup warning")
+				.contains("TransactionTemplate");
 		});
 	}
 
