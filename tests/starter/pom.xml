@@ -174,5 +174,12 @@
 			<version>${archunit.version}</version>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<!-- Only BlockHoundIntegrationTests installs it, in a separate JVM. -->
+			<groupId>io.projectreactor.tools</groupId>
+			<artifactId>blockhound</artifactId>
+			<version>1.0.18.RELEASE</version>
+			<scope>test</scope>
+		</dependency>
 	</dependencies>
 </project>

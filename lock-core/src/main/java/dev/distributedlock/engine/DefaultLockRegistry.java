@@ -20,7 +20,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -39,6 +38,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.internal.Internal;
+import dev.distributedlock.internal.UniqueIds;
 import dev.distributedlock.internal.call.LockSequence;
 import dev.distributedlock.internal.concurrent.EventQueue;
 import dev.distributedlock.internal.concurrent.Timeline;
@@ -123,7 +123,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 		// Two queues, so that a release never waits behind the work of new holders.
 		this.engine = new Engine(policy, this.time, this.gateway, rejections, new WaitLimits(builder.requestThreads),
 				listeners, ContinuationThreads.limited(threads), ContinuationThreads.limited(threads),
-				() -> UUID.randomUUID().toString().replace("-", ""));
+				new UniqueIds()::next);
 		this.locks = this.engine.locks();
 		this.deadlocks = this.engine.newDeadlockDetector(builder.deadlockDetection);
 		this.acquirer = this.engine.newAcquirer(this.settings, this.deadlocks, builder.heldPools);

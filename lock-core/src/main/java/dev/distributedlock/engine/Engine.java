@@ -85,7 +85,7 @@ final class Engine implements LockFactory {
 	 * lock, or failed to
 	 * @param releasers runs the continuations of non-blocking callers that have released
 	 * a lock
-	 * @param instanceIds returns an id that no other instance has
+	 * @param instanceIds returns an id that no other instance has, without blocking
 	 */
 	Engine(Policy policy, Timeline time, StoreGateway gateway, Rejections rejections, WaitLimits waitLimits,
 			EventDispatcher listeners, Executor callers, Executor releasers, Supplier<String> instanceIds) {

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
+import dev.distributedlock.internal.UniqueIds;
 import dev.distributedlock.internal.concurrent.Timeline;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,6 +55,9 @@ final class Colocation {
 	private final RedisTransport transport;
 
 	private final Timeline time;
+
+	/** A check may begin on an event loop, which must not block. */
+	private final UniqueIds ids = new UniqueIds();
 
 	private volatile Scope scope = Scope.UNKNOWN;
 
@@ -140,8 +144,8 @@ final class Colocation {
 	}
 
 	private CompletionStage<Scope> check() {
-		return CompletableFuture.completedStage(this.keys)
-			.thenApply(RedisKeys::samples)
+		return CompletableFuture.completedStage(this.ids)
+			.thenApply(this.keys::samples)
 			.thenCompose((samples) -> this.transport.test(LockScript.COLOCATION, samples, KEY_MILLIS)
 				.thenCompose((created) -> find(samples).exceptionally((failure) -> Scope.UNKNOWN)));
 	}

@@ -18,11 +18,11 @@ package dev.distributedlock.store.redis;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 
 import dev.distributedlock.LockKey;
+import dev.distributedlock.internal.UniqueIds;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -132,9 +132,9 @@ final class RedisKeys {
 		return Integer.parseInt(name, digits, digits + 2, 10);
 	}
 
-	/** Returns a random key in each bucket. */
-	List<String> samples() {
-		return IntStream.range(0, BUCKETS).mapToObj((i) -> bucket(i) + ":probe:" + UUID.randomUUID()).toList();
+	/** Returns a new key in each bucket. */
+	List<String> samples(UniqueIds ids) {
+		return IntStream.range(0, BUCKETS).mapToObj((i) -> bucket(i) + ":probe:" + ids.next()).toList();
 	}
 
 	String channel(String id) {
