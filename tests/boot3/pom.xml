@@ -166,5 +166,11 @@
 			<artifactId>cache-api</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<!-- For the recipe in docs/recipes/other-apis.md. -->
+			<groupId>org.springframework.integration</groupId>
+			<artifactId>spring-integration-core</artifactId>
+			<scope>test</scope>
+		</dependency>
 	</dependencies>
 </project>

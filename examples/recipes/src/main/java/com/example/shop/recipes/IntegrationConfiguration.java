@@ -1,7 +1,6 @@
 package com.example.shop.recipes;
 
 import java.time.Duration;
-import java.util.concurrent.locks.Lock;
 
 import dev.distributedlock.support.LockAdapter;
 import dev.distributedlock.LockRegistry;
@@ -14,7 +13,8 @@ import org.springframework.context.annotation.Configuration;
 class IntegrationConfiguration {
 
 	@Bean
-	org.springframework.integration.support.locks.LockRegistry<Lock> integrationLocks(LockRegistry locks) {
+	@SuppressWarnings("rawtypes") // Spring Integration 6.5 has no type parameter here.
+	org.springframework.integration.support.locks.LockRegistry integrationLocks(LockRegistry locks) {
 		return (key) -> {
 			LockRequest request = LockRequest.of("integration", key);
 			// A leader keeps the lock of its role for its whole term, and is not stuck.
