@@ -107,7 +107,7 @@ final class IdempotentCalls {
 			Object result = call.proceed();
 			done = true;
 			if (!transaction.isRollbackOnly()) {
-				store(id, request, method, this.json.write(method, result, transaction::flush), transaction);
+				store(id, request, method, this.json.write(method, result, () -> flushIfOwn(transaction)), transaction);
 			}
 			else if (!transaction.isNewTransaction()) {
 				storeIfPossible(id, request, method, result, transaction);
@@ -131,6 +131,13 @@ final class IdempotentCalls {
 		}
 		finally {
 			this.running.remove(current);
+		}
+	}
+
+	/** A caller's entities may be incomplete, and a batch would flush for each call. */
+	private static void flushIfOwn(TransactionStatus transaction) {
+		if (transaction.isNewTransaction()) {
+			transaction.flush();
 		}
 	}
 

@@ -21,6 +21,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -50,8 +51,12 @@ final class Instance implements AutoCloseable {
 	private final ConfigurableApplicationContext context;
 
 	Instance(String... properties) {
+		this(List.of(), properties);
+	}
+
+	Instance(List<Class<?>> beans, String... properties) {
 		DatabaseServer.POSTGRESQL.assumePresent();
-		this.context = new SpringApplicationBuilder(Bank.class)
+		this.context = new SpringApplicationBuilder(Bank.class).sources(beans.toArray(Class<?>[]::new))
 			.properties("server.address=127.0.0.1", "server.port=0", "distributed-lock.store=none",
 					"distributed-lock.jdbc.initialize-schema=always", "spring.jpa.hibernate.ddl-auto=update",
 					"spring.jpa.properties.hibernate.generate_statistics=true",

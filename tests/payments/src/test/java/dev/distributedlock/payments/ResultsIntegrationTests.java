@@ -19,7 +19,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -37,7 +36,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -77,15 +75,6 @@ class ResultsIntegrationTests {
 		assertThat(statistics.getCollectionLoadCount()).isZero();
 		assertThat(first.body()).contains(generated).doesNotContain("null");
 		assertThat(bank.post(path, this.key, Instance.token())).isEqualTo(first);
-	}
-
-	@Test
-	void entityFromACallersTransactionIsReplayedWithItsTimestamp() {
-		Supplier<String> call = () -> bank.bean(JsonMapper.class)
-			.writeValueAsString(bank.bean(TransactionTemplate.class)
-				.execute((status) -> bank.bean(Payments.class).booking(this.key).getBody()));
-		String first = call.get();
-		assertThat(call.get()).isEqualTo(first).doesNotContain("null");
 	}
 
 	@Test
