@@ -49,8 +49,7 @@ final class FingerprintSecret implements BeanPostProcessor, PriorityOrdered {
 		if (bean instanceof DistributedLockProperties properties) {
 			String secret = properties.secret();
 			use(secret);
-			// Spring Boot binds an unresolved placeholder as it is.
-			if (secret != null && secret.matches("\\$\\{[\\w.-]+}")) {
+			if (secret != null && ConfiguredValues.isPlaceholder(secret)) {
 				logger.warn(
 						"'{}' is a placeholder without a value, so anyone can guess the secret. Define the variable that it names",
 						PROPERTY);
@@ -67,10 +66,7 @@ final class FingerprintSecret implements BeanPostProcessor, PriorityOrdered {
 	/** A context without a secret must not remove that of another context in the JVM. */
 	private static void use(@Nullable String secret) {
 		if (secret != null) {
-			ConfiguredValues.use(PROPERTY, /* values= */ null, () -> {
-				Sha256.useSecret(secret);
-				return secret;
-			});
+			ConfiguredValues.useSecret(PROPERTY, () -> Sha256.useSecret(secret));
 		}
 	}
 

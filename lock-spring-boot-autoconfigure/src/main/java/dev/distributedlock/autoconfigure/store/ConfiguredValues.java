@@ -49,4 +49,32 @@ public final class ConfiguredValues {
 		}
 	}
 
+	/**
+	 * Applies a secret. If it is rejected, the exception names only the property, because
+	 * Spring Boot's report of an invalid property would show its value.
+	 * @param property the property that has the secret
+	 * @param use applies the secret or throws an {@link IllegalArgumentException}
+	 */
+	public static void useSecret(String property, Runnable use) {
+		try {
+			use.run();
+		}
+		catch (IllegalArgumentException ex) {
+			// Without the cause, in which a security provider may quote the key.
+			throw new StoreStartupException(
+					"The property '" + property + "' is invalid (the value is not shown): " + ex.getMessage() + ".",
+					"Use a long random value, or remove the property.", null);
+		}
+	}
+
+	/**
+	 * Returns whether a value is an unresolved placeholder, which Spring Boot binds as it
+	 * is.
+	 * @param value the bound value
+	 * @return {@code true} for a value such as <code>${LOCK_SECRET}</code>
+	 */
+	public static boolean isPlaceholder(String value) {
+		return value.matches("\\$\\{[\\w.-]+}");
+	}
+
 }
