@@ -123,7 +123,7 @@ public final class IdempotencyAutoConfiguration {
 				: ApplicationDataSource.isRouting(dataSource) ? Databases.DEFAULT_AND_OTHERS : Databases.ONE;
 		List<Outcomes> all = outcomes.stream().toList();
 		return new IdempotentCalls(results, new RowClaims(database, results), databases,
-				new StoredRequests(general.secret()),
+				new StoredRequests(general.secret(), idempotency.otherSecrets()),
 				new ResultJson(json.getIfAvailable(JsonMapper::shared), Jackson2Responses.find(beans, environment)),
 				(name, outcome, calls) -> all.forEach((each) -> each.add(name, outcome, calls)));
 	}

@@ -15,6 +15,8 @@
  */
 package dev.distributedlock.idempotency;
 
+import java.util.List;
+
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -23,8 +25,19 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param table Name of the table for the results. A schema in this name takes precedence.
  * Must be the same on all instances.
+ * @param otherSecrets Previous or next values of "distributed-lock.secret" during a
+ * rotation. Results that were stored with one of them are replayed, but no result is
+ * stored with them.
  */
 @ConfigurationProperties("distributed-lock.idempotency")
-record IdempotencyProperties(@DefaultValue(ResultTable.NAME) String table) {
+record IdempotencyProperties(@DefaultValue(ResultTable.NAME) String table, @DefaultValue List<String> otherSecrets) {
+
+	static final String OTHER_SECRETS = "distributed-lock.idempotency.other-secrets";
+
+	/** Omits the secrets. */
+	@Override
+	public String toString() {
+		return "IdempotencyProperties[table=" + this.table + "]";
+	}
 
 }

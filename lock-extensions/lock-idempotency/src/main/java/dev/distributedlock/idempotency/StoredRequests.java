@@ -16,13 +16,19 @@
 package dev.distributedlock.idempotency;
 
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
 
+import dev.distributedlock.autoconfigure.store.ConfiguredValues;
 import dev.distributedlock.internal.Sha256;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.util.StringUtils;
 
 /**
  * The form in which the table has {@link RequestDigests}. With a secret, each digest is
@@ -37,25 +43,44 @@ final class StoredRequests {
 	/** The path of a line that shows which secret a row was stored with. */
 	private static final String SECRET = "@secret";
 
+	private static final Logger logger = LoggerFactory.getLogger(StoredRequests.class);
+
 	private final @Nullable String key;
 
-	StoredRequests(@Nullable String secret) {
+	/** The keys of all accepted secrets, by their digest in the line {@link #SECRET}. */
+	private final Map<String, String> accepted = new HashMap<>();
+
+	/**
+	 * Creates an instance.
+	 * @param secret the secret with which requests are stored
+	 * @param others further secrets with which other instances may have stored requests
+	 */
+	StoredRequests(@Nullable String secret, List<String> others) {
+		this.key = (secret != null) ? accept(secret) : null;
+		// A blank entry is a variable that is only set during a rotation.
+		others.stream().filter(StringUtils::hasText).forEach(this::acceptOther);
+	}
+
+	private void acceptOther(String secret) {
+		ConfiguredValues.useSecret(IdempotencyProperties.OTHER_SECRETS, () -> accept(secret));
+		if (ConfiguredValues.isPlaceholder(secret)) {
+			logger.warn(
+					"'{}' contains a placeholder without a value, so results that were stored with that secret "
+							+ "are not replayed. Define the variable that it names",
+					IdempotencyProperties.OTHER_SECRETS);
+		}
+	}
+
+	private String accept(String secret) {
 		// Derived, because logs show the HMACs of lock keys that clients choose.
-		this.key = (secret != null) ? hmac(secret, "idempotent requests") : null;
+		String key = hmac(secret, "idempotent requests");
+		this.accepted.put(digest(key, SECRET, ""), key);
+		return key;
 	}
 
 	/** Returns what is stored for a request. */
 	String toStored(String request) {
-		String key = this.key;
-		if (key == null) {
-			return request;
-		}
-		Map<String, String> digests = RequestDigests.byPath(request);
-		digests.put(SECRET, "");
-		StringJoiner stored = new StringJoiner("\n");
-		digests.forEach((path, digest) -> stored
-			.add(path + " " + hmac(key, path + " " + digest).substring(0, RequestDigests.DIGEST_LENGTH)));
-		return stored.toString();
+		return (this.key != null) ? protect(this.key, request) : request;
 	}
 
 	/**
@@ -63,12 +88,29 @@ final class StoredRequests {
 	 */
 	Optional<String> difference(String stored, String request) {
 		String secret = RequestDigests.byPath(stored).get(SECRET);
-		String comparable = (secret != null) ? toStored(request) : request;
-		if (!Objects.equals(secret, RequestDigests.byPath(comparable).get(SECRET))) {
-			return Optional.of("another 'distributed-lock.secret', so the calls cannot be compared");
+		String comparable = request;
+		if (secret != null) {
+			String key = this.accepted.get(secret);
+			if (key == null) {
+				return Optional.of("another 'distributed-lock.secret', so the calls cannot be compared. "
+						+ "Add that secret to '" + IdempotencyProperties.OTHER_SECRETS + "' as a separate list entry");
+			}
+			comparable = protect(key, request);
 		}
 		return RequestDigests.isSame(stored, comparable) ? Optional.empty()
 				: Optional.of(RequestDigests.difference(comparable, stored));
+	}
+
+	private static String protect(String key, String request) {
+		Map<String, String> digests = RequestDigests.byPath(request);
+		digests.put(SECRET, "");
+		StringJoiner stored = new StringJoiner("\n");
+		digests.forEach((path, digest) -> stored.add(path + " " + digest(key, path, digest)));
+		return stored.toString();
+	}
+
+	private static String digest(String key, String path, String content) {
+		return hmac(key, path + " " + content).substring(0, RequestDigests.DIGEST_LENGTH);
 	}
 
 	private static String hmac(String key, String text) {

@@ -115,7 +115,7 @@ class IdempotentTests {
 
 	@Test
 	void storedFormatWithASecretDoesNotChange() {
-		assertThat(new StoredRequests("secret").toStored("id Qb49trIU4qniEd1V"))
+		assertThat(new StoredRequests("secret", List.of("other")).toStored("id Qb49trIU4qniEd1V"))
 			.isEqualTo("id 1a-altRVvosoE4vC\n@secret YHohxgi9t0Vd6Niv");
 	}
 
