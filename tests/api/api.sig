@@ -574,6 +574,7 @@ public interface dev.distributedlock.idempotency.Idempotent extends java.lang.an
   public abstract java.lang.String name();
   public abstract java.lang.String retention();
   public abstract java.lang.String waitTime();
+  public abstract java.lang.String[] ignore();
 }
 
 public final class dev.distributedlock.idempotency.ResultNotReplayableException extends dev.distributedlock.DistributedLockException {
