@@ -146,7 +146,7 @@ record IdempotentMethod(String name, DeclaredLock lock, Duration retention, Set<
 		return (body.toClass() != Object.class) ? body.getType() : Object.class;
 	}
 
-	/** Rejects parameters that can never be compared, and paths that cannot exist. */
+	/** Rejects parameters whose arguments can never be compared. */
 	void checkParameters() {
 		DeclarationSite site = this.lock.declaration();
 		for (int i = 0; i < site.method().getParameterCount(); i++) {
@@ -163,7 +163,11 @@ record IdempotentMethod(String name, DeclaredLock lock, Duration retention, Set<
 						remedy + " If the result does not depend on it, add ignore = \"" + name + "\".");
 			}
 		}
-		this.ignored.forEach(new IgnoredPaths(site)::check);
+	}
+
+	/** Rejects ignored paths that cannot exist. This may search the class path. */
+	void checkIgnoredPaths() {
+		this.ignored.forEach(new IgnoredPaths(this.lock.declaration())::check);
 	}
 
 	/** Rejects results that would lose part of their state when replayed. */

@@ -72,6 +72,7 @@ final class IdempotentMethods implements RowLocks {
 		Optional<IdempotentMethod> method = this.parsed.get(operation);
 		if (method == null) {
 			method = IdempotentMethod.of(operation, this.operations.strings());
+			method.ifPresent(IdempotentMethod::checkIgnoredPaths);
 			this.parsed.put(operation, method);
 		}
 		return method;

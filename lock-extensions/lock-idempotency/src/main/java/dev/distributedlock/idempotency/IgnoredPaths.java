@@ -30,6 +30,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.distributedlock.interceptor.DeclarationSite;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
@@ -43,6 +45,8 @@ import org.springframework.util.ClassUtils;
  * method. It follows the declared types as {@link ObjectGraph} follows the values.
  */
 final class IgnoredPaths {
+
+	private static final Logger logger = LoggerFactory.getLogger(IgnoredPaths.class);
 
 	private final DeclarationSite site;
 
@@ -70,10 +74,23 @@ final class IgnoredPaths {
 			children = childrenOf(values.stream());
 			if (named(names[i + 1], children).isEmpty()) {
 				if (values.stream().anyMatch(IgnoredPaths::isOpen)) {
+					warnIfKey(path, owner, values);
 					return;
 				}
 				children = childrenOf(values.stream().flatMap(this::withSubclasses));
 			}
+		}
+	}
+
+	/** Only likely, because an untyped map may also contain beans. */
+	private void warnIfKey(String path, String owner, List<ResolvableType> values) {
+		List<Class<?>> types = values.stream().<Class<?>>map(ResolvableType::toClass).toList();
+		if ((types.contains(Object.class) && types.stream().anyMatch(Map.class::isAssignableFrom))
+				|| types.stream().anyMatch((type) -> type.getSimpleName().equals("JsonNode"))) {
+			logger.warn(
+					"The path '{}' that {} ignores probably has no effect, because a path contains no keys of maps "
+							+ "or JSON objects. Ignore all of '{}', or bind it to a class with fields",
+					path, this.site.location(), owner);
 		}
 	}
 

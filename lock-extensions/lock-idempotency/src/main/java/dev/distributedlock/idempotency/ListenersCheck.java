@@ -70,8 +70,8 @@ final class ListenersCheck {
 			logger.warn(
 					"The batch listener {} is @Idempotent as a whole. A message that is redelivered in a "
 							+ "different batch has another key, and is processed again. Move @Idempotent to a service "
-							+ "method that the listener calls for each message. See {}guides/listeners.md#batches",
-					site.location(), Guides.URL);
+							+ "method that the listener calls for each message. See {}",
+					site.location(), Guides.URL + "guides/listeners.md#batches");
 		}
 	}
 

@@ -31,7 +31,6 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedMethod;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.util.ClassUtils;
 
 /**
  * Tells the content of a message from what describes one delivery of it. Types are
@@ -51,8 +50,8 @@ final class Messages {
 	private static final Map<String, List<Part>> CONTENT = Map.of("org.springframework.messaging.Message",
 			List.of(new Part("payload", 0, "getPayload")), "org.springframework.amqp.core.Message",
 			List.of(new Part("body", 0, "getBody")), "org.apache.kafka.clients.consumer.ConsumerRecord",
-			List.of(new Part("key", 0, "key"), new Part("value", 1, "value")), "jakarta.jms.Message",
-			List.of(new Part("body", 0, "getBody")));
+			List.of(new Part("key", 0, "key"), new Part("value", 1, "value")), "jakarta.jms.TextMessage",
+			List.of(new Part("body", 0, "getText")), "jakarta.jms.Message", List.of(new Part("body", 0, "getBody")));
 
 	/** The types that hold only headers, and so have no content. */
 	private static final Set<String> HEADERS = Set.of("org.springframework.messaging.MessageHeaders",
@@ -113,14 +112,21 @@ final class Messages {
 	record Content(Class<?> type, List<Part> parts) {
 
 		ResolvableType typeOf(Part part, ResolvableType declared) {
-			return declared.as(this.type).getGeneric(part.typeArgument());
+			return (this.type.getTypeParameters().length > 0) ? declared.as(this.type).getGeneric(part.typeArgument())
+					: ResolvableType.forClass(getter(part).getReturnType());
 		}
 
 		@Nullable Object valueOf(Part part, Object message) throws ReflectiveOperationException {
-			Method plain = ClassUtils.getMethodIfAvailable(this.type, part.getter(), new Class<?>[0]);
+			Method getter = getter(part);
 			// JMS asks for the type of the body.
-			return (plain != null) ? plain.invoke(message)
-					: this.type.getMethod(part.getter(), Class.class).invoke(message, Object.class);
+			return (getter.getParameterCount() == 0) ? getter.invoke(message) : getter.invoke(message, Object.class);
+		}
+
+		private Method getter(Part part) {
+			return Stream.of(this.type.getMethods())
+				.filter((method) -> method.getName().equals(part.getter()))
+				.findFirst()
+				.orElseThrow();
 		}
 
 	}

@@ -15,7 +15,11 @@
  */
 package dev.distributedlock.idempotency;
 
+import java.lang.StackWalker.StackFrame;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -34,49 +38,55 @@ import org.springframework.util.ClassUtils;
  */
 /*-
  * Containers search the causes of an exception for types that they do not retry, so this needs no
- * change to their configuration. Two callers get no such cause. A web request could be matched by the
- * application's exception handler for broker failures. And a container gives up a batch as a whole,
- * which would discard the messages after the refused one. Neither framework has an API that
- * says what the thread is doing, hence the stack.
+ * change to their configuration. A container gives up a batch as a whole, which would discard the
+ * messages after the refused one, so a call for one message of a batch gets no such cause. No
+ * container has an API that says what the current thread is delivering, hence the stack.
  */
 final class Redelivery {
 
 	private static final Logger logger = LoggerFactory.getLogger(Redelivery.class);
 
-	private static final Pattern LISTENER = Pattern
-		.compile("org\\.springframework\\.(amqp|rabbit|kafka|jms|messaging|integration)\\..*");
+	private static final Pattern CONTAINER = Pattern
+		.compile("org\\.springframework\\.(amqp|kafka|jms)\\.(rabbit\\.)?listener\\..*");
 
-	/** Spring AMQP's interface for batches, and the adapters of Spring Kafka. */
-	private static final Pattern BATCH = Pattern
-		.compile(".*#onMessageBatch|org\\.springframework\\.kafka\\..*#invokeBatchOnMessage");
+	/** The methods with which Spring AMQP and Spring Kafka deliver a batch. */
+	private static final Set<String> BATCH_METHODS = Set.of("onMessageBatch", "invokeBatchOnMessage");
+
+	/** JMS has no way to prevent a redelivery, and its brokers limit the attempts. */
+	private static final Map<String, String> FATAL_EXCEPTIONS = Map.of("amqp",
+			"org.springframework.amqp.AmqpRejectAndDontRequeueException", "kafka",
+			"org.springframework.messaging.converter.MessageConversionException");
 
 	private Redelivery() {
 	}
 
 	/**
-	 * Warns if a listener has made the refused call.
+	 * Warns if a listener has made the refused call on its own thread.
 	 * @return the cause to give the exception of that call
 	 */
 	static @Nullable Throwable prevent(IdempotentMethod method, String reason, @Nullable Throwable cause) {
-		List<String> callers = StackWalker.getInstance()
-			.walk((frames) -> frames.map((frame) -> frame.getClassName() + "#" + frame.getMethodName()).toList());
-		if (callers.stream().anyMatch((caller) -> caller.startsWith("org.springframework.web."))) {
+		List<StackFrame> callers = StackWalker.getInstance().walk(Stream::toList);
+		String container = callers.stream()
+			.map((caller) -> CONTAINER.matcher(caller.getClassName()))
+			.filter(Matcher::matches)
+			.map((match) -> match.group(1))
+			.findFirst()
+			.orElse(null);
+		if (container == null) {
 			return cause;
 		}
-		if (callers.stream().anyMatch(BATCH.asMatchPredicate()) && !takesWholeBatch(method.lock().declaration())) {
-			logger.warn("The idempotent method '{}' refused a message of a batch, because {}. Unless the listener "
-					+ "catches the exception, the whole batch is redelivered, and the message may be processed again "
-					+ "after the retention time. See {}guides/listeners.md#batches", method.name(), reason, Guides.URL);
+		if (callers.stream().map(StackFrame::getMethodName).anyMatch(BATCH_METHODS::contains)
+				&& !takesWholeBatch(method.lock().declaration())) {
+			logger.warn("The idempotent method '{}' refused a message of a batch, because {}. If the batch is "
+					+ "redelivered until the first result has expired, that message is processed again. For how to "
+					+ "handle the exception, see {}", method.name(), reason,
+					Guides.URL + "guides/listeners.md#batches");
 			return cause;
 		}
-		if (callers.stream().anyMatch(LISTENER.asMatchPredicate())) {
-			logger.warn("The idempotent method '{}' refused a message, because {}. Do not send it again before you "
-					+ "have looked up the first result", method.name(), reason);
-		}
-		Throwable forKafka = wrap("org.springframework.kafka.KafkaException",
-				"org.springframework.messaging.converter.MessageConversionException", cause);
-		return wrap("org.springframework.amqp.AmqpException",
-				"org.springframework.amqp.AmqpRejectAndDontRequeueException", forKafka);
+		logger.warn("The idempotent method '{}' refused a message, because {}. Do not send it again before you "
+				+ "have looked up the first result", method.name(), reason);
+		String fatal = FATAL_EXCEPTIONS.get(container);
+		return (fatal != null) ? wrap(fatal, cause) : cause;
 	}
 
 	private static boolean takesWholeBatch(DeclarationSite site) {
@@ -87,17 +97,14 @@ final class Redelivery {
 					.anyMatch((type) -> Iterable.class.isAssignableFrom(type.toClass()));
 	}
 
-	/**
-	 * Wraps a cause in an exception if the application has the given class of a library.
-	 */
-	private static @Nullable Throwable wrap(String library, String exception, @Nullable Throwable cause) {
+	private static @Nullable Throwable wrap(String exception, @Nullable Throwable cause) {
 		try {
-			ClassUtils.forName(library, null);
 			return (Throwable) ClassUtils.forName(exception, null)
 				.getConstructor(String.class, Throwable.class)
 				.newInstance("A message with this key has been processed, so this one is not redelivered", cause);
 		}
 		catch (ReflectiveOperationException ex) {
+			logger.warn("The message may be redelivered, because a {} could not be created", exception, ex);
 			return cause;
 		}
 	}

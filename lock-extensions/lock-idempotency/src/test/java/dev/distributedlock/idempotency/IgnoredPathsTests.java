@@ -156,6 +156,12 @@ class IgnoredPathsTests {
 			.run((context) -> assertThat(context).getFailure().hasStackTraceContaining("has no field 'aded'"));
 	}
 
+	@Test
+	void keyOfAnUntypedMapCausesOneWarning(CapturedOutput output) {
+		this.runner.withBean(Untyped.class).run((context) -> context.getBean(Untyped.class).add("7", Map.of()));
+		assertThat(output).containsOnlyOnce("probably has no effect");
+	}
+
 	private static void check(String path) {
 		new IgnoredPaths(new DeclarationSite(PLACE, Shop.class, "@Idempotent")).check(path);
 	}
@@ -218,6 +224,15 @@ class IgnoredPathsTests {
 						"order.payment.authorized", "order.scan", "user", "request" })
 		public UUID place(Order order, Authentication user, HttpServletRequest request) {
 			return UUID.randomUUID();
+		}
+
+	}
+
+	static class Untyped {
+
+		@Transactional
+		@Idempotent(name = "untyped", key = "#key", ignore = "body.sent")
+		public void add(String key, Map<String, Object> body) {
 		}
 
 	}
