@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import com.example.shop.recipes.KafkaDeadLetters;
 import com.example.shop.recipes.PayoutBatches;
 import com.example.shop.recipes.Payouts;
+import com.example.shop.recipes.Payouts.Payout;
 import dev.distributedlock.idempotency.Idempotent;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -37,6 +38,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.amqp.rabbit.config.SimpleRabbitListenerContainerFactory;
+import org.springframework.amqp.rabbit.connection.ConnectionFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.Lifecycle;
@@ -128,7 +131,7 @@ class KafkaDuplicatesIntegrationTests {
 	}
 
 	@Test
-	void recipeForBatchesDeadLettersOnlyTheRefusedRecord() {
+	void recipeForBatchesDeadLettersOnlyTheRefusedRecordAlsoAfterAnOutage() {
 		try (Ledger ledger = start(
 				List.of(Json.class, Payouts.class, PayoutBatches.class, KafkaDeadLetters.class, DeadLetters.class),
 				"spring.kafka.listener.type=batch", "spring.kafka.listener.auto-startup=false",
@@ -136,10 +139,13 @@ class KafkaDuplicatesIntegrationTests {
 			String key = UUID.randomUUID().toString();
 			String next = UUID.randomUUID().toString();
 			String json = "{\"id\":\"%s\",\"cents\":%d}";
-			List.of(json.formatted(key, 500), json.formatted(key, 600), json.formatted(key, 500),
-					json.formatted(next, 500))
+			ledger.bean(Payouts.class).pay(new Payout(key, 500));
+			List.of(json.formatted(key, 600), json.formatted(key, 500), json.formatted(next, 500))
 				.forEach((text) -> send(ledger, "payout-batches", text));
-			ledger.bean(KafkaListenerEndpointRegistry.class).getListenerContainers().forEach(Lifecycle::start);
+			ledger.duringOutage(1,
+					() -> ledger.bean(KafkaListenerEndpointRegistry.class)
+						.getListenerContainers()
+						.forEach(Lifecycle::start));
 			ledger.awaitPayout(next);
 			List<String> deadLetters = ledger.bean(DeadLetters.class).values;
 			Ledger.await("there is a dead letter", () -> deadLetters.contains(json.formatted(key, 600)));
@@ -154,6 +160,12 @@ class KafkaDuplicatesIntegrationTests {
 		assertThatException().isThrownBy(() -> start(List.of(listener), "spring.kafka.listener.ack-mode=manual"))
 			.withStackTraceContaining("the parameter 'manual'")
 			.withStackTraceContaining("move @Idempotent to a service method");
+	}
+
+	@Test
+	void fieldOfAStringCannotBeIgnored() {
+		assertThatException().isThrownBy(() -> start(List.of(WithImpossiblePath.class)))
+			.withStackTraceContaining("'record.value' has no field 'sent'");
 	}
 
 	/** What the error at startup advises. */
@@ -264,6 +276,15 @@ class KafkaDuplicatesIntegrationTests {
 			return new StringJacksonJsonMessageConverter();
 		}
 
+		/** For the other listener of the recipe, which is not started. */
+		@Bean
+		SimpleRabbitListenerContainerFactory batches(ConnectionFactory connections) {
+			SimpleRabbitListenerContainerFactory factory = new SimpleRabbitListenerContainerFactory();
+			factory.setConnectionFactory(connections);
+			factory.setAutoStartup(false);
+			return factory;
+		}
+
 	}
 
 	static class Unlimited {
@@ -297,6 +318,15 @@ class KafkaDuplicatesIntegrationTests {
 		@Transactional
 		@Idempotent(name = "manual", key = "#manual.payload")
 		public void on(Message<String> manual) {
+		}
+
+	}
+
+	static class WithImpossiblePath {
+
+		@Transactional
+		@Idempotent(name = "path", key = "#record.key()", ignore = { "record.key", "record.value.sent" })
+		public void on(ConsumerRecord<String, String> record) {
 		}
 
 	}

@@ -121,6 +121,9 @@ class RabbitDuplicatesIntegrationTests {
 			send(ledger, "payload", this.key);
 			assertThat(deadLetter(ledger)).isEqualTo(this.key);
 			assertThat(ledger.failures()).last().isInstanceOf(ResultNotReplayableException.class);
+			// An exception handler for broker failures would match such a cause in a web
+			// request.
+			assertThatException().isThrownBy(() -> listeners.payload(this.key + " 600")).withNoCause();
 
 			String busy = UUID.randomUUID().toString();
 			ledger.whileBusy(5, () -> listeners.payload(busy), () -> send(ledger, "payload", busy));
@@ -178,6 +181,12 @@ class RabbitDuplicatesIntegrationTests {
 		assertThatException().isThrownBy(() -> start(List.of(WithChannel.class)))
 			.withStackTraceContaining("the parameter 'channel'")
 			.withStackTraceContaining("move @Idempotent to a service method");
+	}
+
+	@Test
+	void fieldOfABinaryBodyCannotBeIgnored() {
+		assertThatException().isThrownBy(() -> start(List.of(WithImpossiblePath.class)))
+			.withStackTraceContaining("'message.body' has no field 'sent'");
 	}
 
 	private Ledger startWithBatches(Class<?> listener) {
@@ -322,6 +331,15 @@ class RabbitDuplicatesIntegrationTests {
 		@RabbitListener(queues = "payout-batches", containerFactory = "batches")
 		void on(List<Payout> batch) {
 			batch.forEach(this.payouts::pay);
+		}
+
+	}
+
+	static class WithImpossiblePath {
+
+		@Transactional
+		@Idempotent(name = "path", key = "#message.messageProperties.messageId", ignore = "message.body.sent")
+		public void on(org.springframework.amqp.core.Message message) {
 		}
 
 	}

@@ -7,7 +7,6 @@ import org.springframework.kafka.KafkaException;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.listener.DeadLetterPublishingRecoverer;
 import org.springframework.kafka.listener.DefaultErrorHandler;
-import org.springframework.util.backoff.BackOff;
 import org.springframework.util.backoff.FixedBackOff;
 
 @Configuration(proxyBeanMethods = false)
@@ -18,15 +17,12 @@ public class KafkaDeadLetters {
 	@Bean
 	DefaultErrorHandler deadLetterHandler(KafkaTemplate<?, ?> kafka) {
 		DeadLetterPublishingRecoverer deadLetters = new DeadLetterPublishingRecoverer(kafka);
-		DefaultErrorHandler handler = new DefaultErrorHandler((record, failure) -> {
+		return new DefaultErrorHandler((record, failure) -> {
 			if (Failures.isTemporary(failure)) {
 				throw new KafkaException("The record will be redelivered", failure);
 			}
 			deadLetters.accept(record, failure);
-		});
-		BackOff everySecond = new FixedBackOff(1_000, FixedBackOff.UNLIMITED_ATTEMPTS);
-		handler.setBackOffFunction((record, failure) -> Failures.isTemporary(failure) ? everySecond : null);
-		return handler;
+		}, new FixedBackOff(1_000, 2));
 	}
 	// end::handler[]
 

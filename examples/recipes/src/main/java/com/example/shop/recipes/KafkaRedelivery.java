@@ -21,14 +21,14 @@ public class KafkaRedelivery {
 	DefaultErrorHandler kafkaErrorHandler() {
 		DefaultErrorHandler handler = new DefaultErrorHandler((record, failure) -> {
 			if (Failures.isTemporary(failure)) {
-				// Spring Kafka 4.0.0 gets here with a batch, for which it ignores the back-off function.
 				throw new KafkaException("The record will be redelivered", failure);
 			}
 			logger.error("Discarded " + KafkaUtils.format(record), failure);
 		});
-		BackOff everySecond = new FixedBackOff(1_000, FixedBackOff.UNLIMITED_ATTEMPTS);
+		// Limited, so that the code above decides again: a batch may later fail for another reason.
+		BackOff everySecond = new FixedBackOff(1_000, 9);
 		handler.setBackOffFunction((record, failure) -> Failures.isTemporary(failure) ? everySecond : null);
-		// Otherwise a batch keeps its unlimited attempts when it later fails for another reason.
+		// Another kind of failure gets its own attempts.
 		handler.setResetStateOnExceptionChange(true);
 		return handler;
 	}
