@@ -27,7 +27,8 @@ import dev.distributedlock.store.record.RecordStore.Stored;
 import dev.distributedlock.store.state.LockRecord;
 
 /**
- * Derives fencing tokens from versions, so that a free lock needs no record. Thread-safe.
+ * Derives fencing tokens from versions, so that only a held lock needs a record.
+ * Thread-safe.
  */
 final class RecordTokens {
 
