@@ -17,7 +17,6 @@ package dev.distributedlock.migration;
 
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -211,12 +210,18 @@ class ConnectionRecoveryTests {
 			return failures;
 		}
 
+		/**
+		 * Pauses the JVM meanwhile. A thread that starts after the measurement would put
+		 * it above the limit, and its next allocation would end it.
+		 */
 		private static void limitAddressSpace() throws IOException, InterruptedException {
-			long pages = Long.parseLong(Files.readString(Path.of("/proc/self/statm")).split(" ", -1)[0]);
-			new ProcessBuilder("prlimit", "--pid", Long.toString(ProcessHandle.current().pid()),
-					"--as=" + (pages * 4_096 + 900_000_000))
-				.start()
-				.waitFor();
+			new ProcessBuilder("sh", "-c", """
+					kill -STOP $PPID
+					while grep -qs '^State:.[RSD]' /proc/$PPID/task/*/status; do :; done
+					read -r pages rest < /proc/$PPID/statm
+					prlimit --pid $PPID --as=$((pages * $(getconf PAGESIZE) + 900000000))
+					kill -CONT $PPID
+					""").start().waitFor();
 		}
 
 		private static boolean canStartThread() {
