@@ -54,6 +54,9 @@ class JobSimulationTests {
 
 	private static final int SEEDS = Integer.getInteger("test.job.seeds", 40);
 
+	/** The days beside ShedLock that are simulated for each change. */
+	private static final int SHORT_RUN = 4;
+
 	private static final JobPlan OUTBOX = JobPlan.of(JobBean.Outbox.class, "*/30 * * * * *", Duration.ofMillis(100));
 
 	private final Logger library = (Logger) LoggerFactory.getLogger("dev.distributedlock");
@@ -120,13 +123,24 @@ class JobSimulationTests {
 	}
 
 	static IntStream seeds() {
-		return IntStream.range(0, Integer.getInteger("test.job.seeds", 16));
+		return IntStream.range(0, SHORT_RUN);
+	}
+
+	static IntStream furtherSeeds() {
+		return IntStream.range(SHORT_RUN, Math.max(SHORT_RUN + 1, Integer.getInteger("test.job.seeds", 16)));
 	}
 
 	@ParameterizedTest(name = "seed {0}")
 	@MethodSource("seeds")
 	void dayOfARandomApplicationIsNoWorseThanWithShedLock(int seed) {
 		assertThat(new ShedLockComparison(new RandomScenarios(seed).day()).violations()).isEmpty();
+	}
+
+	@Tag("proof")
+	@ParameterizedTest(name = "seed {0}")
+	@MethodSource("furtherSeeds")
+	void furtherDaysAreNoWorseThanWithShedLock(int seed) {
+		dayOfARandomApplicationIsNoWorseThanWithShedLock(seed);
 	}
 
 	@ParameterizedTest

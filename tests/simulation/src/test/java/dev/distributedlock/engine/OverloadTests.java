@@ -198,6 +198,7 @@ class OverloadTests {
 	}
 
 	@Test
+	@Tag("proof")
 	void fairCallersKeepTheirOrderAlthoughTheyWaitForAdmission() {
 		List<Integer> order = new ArrayList<>();
 		for (int i = 0; i < 400; i++) {
@@ -223,6 +224,7 @@ class OverloadTests {
 	}
 
 	@Test
+	@Tag("proof")
 	void manyCallersOfBusyLocksFindThemBusy() {
 		this.store.roundTrip = Duration.ofMillis(50);
 		List<CompletableFuture<?>> calls = new ArrayList<>();
