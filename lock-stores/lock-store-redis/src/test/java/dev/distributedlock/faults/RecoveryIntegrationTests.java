@@ -302,6 +302,10 @@ class RecoveryIntegrationTests {
 		}
 
 		void fail() {
+			if (this.loss == Loss.EMPTY && this.applications.size() > 1) {
+				// An empty server waits only for the instances that know of each other.
+				Deployment.awaitHeartbeats(this.first);
+			}
 			Deployment.await().until(() -> this.first.send("GET", "older than the gate") == null);
 			if (this.loss == Loss.REPLICA) {
 				this.next.send("REPLICAOF", "NO", "ONE");
