@@ -26,7 +26,6 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
 import dev.distributedlock.store.jdbc.LockCommand.Attempt;
 
 /**

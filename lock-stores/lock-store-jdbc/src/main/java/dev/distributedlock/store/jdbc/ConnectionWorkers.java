@@ -15,8 +15,6 @@
  */
 package dev.distributedlock.store.jdbc;
 
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -78,9 +76,6 @@ final class ConnectionWorkers implements AutoCloseable {
 
 	private static final long REJECTION_NANOS = Duration.ofSeconds(1).toNanos();
 
-	/** A connection that takes longer to fail has timed out, and was not just closed. */
-	private static final long CLOSED_WITHIN_NANOS = Duration.ofSeconds(2).toNanos();
-
 	private static final long CLOSE_NANOS = Duration.ofMillis(500).toNanos();
 
 	private final SessionSource sessions;
@@ -98,8 +93,8 @@ final class ConnectionWorkers implements AutoCloseable {
 	private final AtomicLong numbers = new AtomicLong();
 
 	@GuardedBy("this")
-	private final Queue<Call<?>> calls = new PriorityQueue<>(
-			Comparator.<Call<?>, Urgency>comparing(Call::urgency).thenComparing(Call::number));
+	private final Queue<SqlCall<?>> calls = new PriorityQueue<>(
+			Comparator.<SqlCall<?>, Urgency>comparing(SqlCall::urgency).thenComparing(SqlCall::number));
 
 	/** The workers that have a connection. */
 	@GuardedBy("this")
@@ -165,23 +160,23 @@ final class ConnectionWorkers implements AutoCloseable {
 	 * @return a stage that completes with the result, or with a
 	 * {@link LockStoreException}
 	 */
-	<T> CompletionStage<T> call(Urgency urgency, Work<T> work) {
+	<T> CompletionStage<T> call(Urgency urgency, SqlWork<T> work) {
 		return call(urgency, work, /* background= */ false);
 	}
 
 	/** Runs work that does not justify taking a connection from the application. */
-	<T> CompletionStage<T> callInBackground(Urgency urgency, Work<T> work) {
+	<T> CompletionStage<T> callInBackground(Urgency urgency, SqlWork<T> work) {
 		return call(urgency, work, /* background= */ true);
 	}
 
-	private <T> CompletionStage<T> call(Urgency urgency, Work<T> work, boolean background) {
-		Call<T> call = new Call<>(urgency, this.numbers.getAndIncrement(), work, CommandDeadline.current(),
+	private <T> CompletionStage<T> call(Urgency urgency, SqlWork<T> work, boolean background) {
+		SqlCall<T> call = new SqlCall<>(urgency, this.numbers.getAndIncrement(), work, CommandDeadline.current(),
 				new CompletableFuture<>(), background, /* retried= */ false);
 		add(call);
-		return call.response;
+		return call.response();
 	}
 
-	private void add(Call<?> call) {
+	private void add(SqlCall<?> call) {
 		boolean added;
 		synchronized (this) {
 			added = !this.closed && this.calls.size() < MAX_CALLS && this.calls.add(call);
@@ -211,8 +206,8 @@ final class ConnectionWorkers implements AutoCloseable {
 	}
 
 	@GuardedBy("this")
-	private boolean mayBegin(@Nullable Call<?> call) {
-		return call != null && busy() < Math.max(1, this.max - call.urgency.spared);
+	private boolean mayBegin(@Nullable SqlCall<?> call) {
+		return call != null && busy() < Math.max(1, this.max - call.urgency().spared());
 	}
 
 	@GuardedBy("this")
@@ -244,7 +239,7 @@ final class ConnectionWorkers implements AutoCloseable {
 	/** Describes the connections and the waiting commands, for messages. */
 	synchronized String describe() {
 		int waiting = this.queuedCommands.getAsInt()
-				+ this.calls.stream().mapToInt((call) -> call.work.commandCount()).sum();
+				+ this.calls.stream().mapToInt((call) -> call.work().commandCount()).sum();
 		return "connections: " + this.workers.size() + " open, " + busy() + " busy, " + this.opener.opening()
 				+ " opening; commands waiting: " + waiting;
 	}
@@ -280,7 +275,7 @@ final class ConnectionWorkers implements AutoCloseable {
 
 	private void rejected(Request answered, Throwable failure) {
 		LockStoreException reason = exception(failure);
-		List<Call<?>> lost;
+		List<SqlCall<?>> lost;
 		boolean warn;
 		synchronized (this) {
 			forget(answered);
@@ -292,7 +287,7 @@ final class ConnectionWorkers implements AutoCloseable {
 			warn = lasts && !this.warned && !this.closed && this.workers.stream().anyMatch(Worker::isExpired);
 			this.warned |= warn;
 		}
-		lost.forEach((call) -> call.response.completeExceptionally(reason));
+		lost.forEach((call) -> call.response().completeExceptionally(reason));
 		if (warn) {
 			logger.warn("The lock store cannot replace its connections, and keeps using those that are open. {}",
 					reason.getMessage());
@@ -300,8 +295,8 @@ final class ConnectionWorkers implements AutoCloseable {
 	}
 
 	@GuardedBy("this")
-	private List<Call<?>> removeCalls() {
-		List<Call<?>> removed = List.copyOf(this.calls);
+	private List<SqlCall<?>> removeCalls() {
+		List<SqlCall<?>> removed = List.copyOf(this.calls);
 		this.calls.clear();
 		return removed;
 	}
@@ -330,13 +325,13 @@ final class ConnectionWorkers implements AutoCloseable {
 	}
 
 	private void leave(Worker worker) {
-		Call<?> call;
+		SqlCall<?> call;
 		synchronized (this) {
 			this.idle.remove(worker);
 			this.reconnects |= this.workers.remove(worker) && this.workers.isEmpty();
 			call = worker.call;
 		}
-		if (call != null && !call.response.isDone()) {
+		if (call != null && !call.response().isDone()) {
 			// The call has not started, or is retried.
 			add(call);
 		}
@@ -348,7 +343,7 @@ final class ConnectionWorkers implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		List<Call<?>> lost;
+		List<SqlCall<?>> lost;
 		List<Worker> left;
 		synchronized (this) {
 			this.closed = true;
@@ -391,61 +386,6 @@ final class ConnectionWorkers implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Returns whether a call is repeated because its connection was closed. A release is
-	 * left to the engine: if it has taken effect, its repetition would report a lost
-	 * lock. One that shares the write of an attempt remembers its result.
-	 */
-	private static boolean isRepeatable(Call<?> call, Throwable failure, long nanos) {
-		return (call.urgency != Urgency.RELEASE || call.work.hasAttempt()) && nanos < CLOSED_WITHIN_NANOS
-				&& SqlProblem.isDisconnect(failure);
-	}
-
-	/** How urgent a call is. Less urgent calls leave workers free for the others. */
-	enum Urgency {
-
-		RENEWAL(0), LANE_RENEWAL(1), RELEASE(1), LOOKUP(1), ATTEMPT(2);
-
-		private final int spared;
-
-		Urgency(int spared) {
-			this.spared = spared;
-		}
-
-	}
-
-	/** Work on a connection, which can be retried if it fails. */
-	@FunctionalInterface
-	interface Work<T> {
-
-		T run(Connection connection) throws SQLException;
-
-		/** Returns the number of commands that it contains, for messages. */
-		default int commandCount() {
-			return 1;
-		}
-
-		/** Returns whether it contains an attempt, whatever its urgency. */
-		default boolean hasAttempt() {
-			return false;
-		}
-
-	}
-
-	private record Call<T>(Urgency urgency, long number, Work<T> work, CommandDeadline deadline,
-			CompletableFuture<T> response, boolean background, boolean retried) {
-
-		private Call<T> retry() {
-			return new Call<>(this.urgency, this.number, this.work, this.deadline, this.response, this.background,
-					/* retried= */ true);
-		}
-
-		private void fail(String reason) {
-			this.response.completeExceptionally(LockStoreException.retryable(reason));
-		}
-
-	}
-
 	/** The request for the connection of a new worker. */
 	private final class Request implements ConnectionOpener.Recipient {
 
@@ -462,9 +402,9 @@ final class ConnectionWorkers implements AutoCloseable {
 		@Override
 		public boolean mayBorrow() {
 			synchronized (ConnectionWorkers.this) {
-				Queue<Call<?>> waiting = ConnectionWorkers.this.calls;
+				Queue<SqlCall<?>> waiting = ConnectionWorkers.this.calls;
 				return ConnectionWorkers.this.workers.isEmpty()
-						&& (waiting.isEmpty() || !waiting.stream().allMatch(Call::background));
+						&& (waiting.isEmpty() || !waiting.stream().allMatch(SqlCall::background));
 			}
 		}
 
@@ -479,7 +419,7 @@ final class ConnectionWorkers implements AutoCloseable {
 
 		private volatile CompletableFuture<Boolean> woken = new CompletableFuture<>();
 
-		private volatile @Nullable Call<?> call;
+		private volatile @Nullable SqlCall<?> call;
 
 		private volatile boolean retired;
 
@@ -502,7 +442,7 @@ final class ConnectionWorkers implements AutoCloseable {
 			return this.wantsSuccessor && !this.retired;
 		}
 
-		private void take(Call<?> call) {
+		private void take(SqlCall<?> call) {
 			this.call = call;
 			wake();
 		}
@@ -536,7 +476,7 @@ final class ConnectionWorkers implements AutoCloseable {
 				ConnectionWorkers.this.sessions.checkSettings();
 				// Read before the call: a retired worker receives no further one.
 				boolean done = this.retired;
-				Call<?> next = this.call;
+				SqlCall<?> next = this.call;
 				long rested = ConnectionWorkers.this.timeline.nanos() - this.usedAt;
 				boolean expired = isExpired();
 				long longest = (expired || ConnectionWorkers.this.suspended) ? SURPLUS_NANOS : Long.MAX_VALUE;
@@ -596,12 +536,12 @@ final class ConnectionWorkers implements AutoCloseable {
 			return false;
 		}
 
-		private <T> boolean execute(Call<T> next) {
+		private <T> boolean execute(SqlCall<T> next) {
 			long start = ConnectionWorkers.this.timeline.nanos();
 			try {
-				var ignored = next.deadline.hasPassed()
-						? next.response.completeExceptionally(CommandDeadline.exceeded())
-						: next.response.complete(this.opened.session().run(next.work));
+				var ignored = next.deadline().hasPassed()
+						? next.response().completeExceptionally(CommandDeadline.exceeded())
+						: next.response().complete(this.opened.session().run(next.work()));
 				return true;
 			}
 			// Even after an Error, the caller must not be left waiting.
@@ -609,14 +549,14 @@ final class ConnectionWorkers implements AutoCloseable {
 				ConnectionWorkers.this.failedAt = ConnectionWorkers.this.timeline.nanos();
 				this.failure = ex;
 				boolean stale = SqlProblem.of(ex).isCuredByReconnecting();
-				if (!next.retried && (stale || isRepeatable(next, ex, ConnectionWorkers.this.failedAt - start))) {
+				if (!next.retried() && (stale || next.isRepeatable(ex, ConnectionWorkers.this.failedAt - start))) {
 					if (stale) {
 						ConnectionWorkers.this.sessions.discard(this.opened);
 					}
 					this.call = next.retry();
 				}
 				else {
-					next.response.completeExceptionally(exception(ex));
+					next.response().completeExceptionally(exception(ex));
 				}
 				return false;
 			}

@@ -26,7 +26,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import dev.distributedlock.store.CommandDeadline;
-import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,7 +141,7 @@ final class GroupCommit {
 	}
 
 	/** The commands of one call to a worker, which may run it repeatedly. */
-	private final class Batch implements ConnectionWorkers.Work<Boolean> {
+	private final class Batch implements SqlWork<Boolean> {
 
 		private final Supplier<List<LockCommand<?>>> source;
 

@@ -27,7 +27,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.distributedlock.internal.concurrent.Timeline;
-import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

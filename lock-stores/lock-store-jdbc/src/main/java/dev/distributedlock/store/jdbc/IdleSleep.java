@@ -23,7 +23,6 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.StoreSleep;
-import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -47,7 +47,6 @@ import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreSleep;
 import dev.distributedlock.store.StoreTraits;
-import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
 import dev.distributedlock.store.jdbc.GrantPoll.Observed;
 import dev.distributedlock.store.jdbc.LockCommand.Attempt;
 import dev.distributedlock.store.jdbc.LockCommand.Release;
@@ -379,7 +378,7 @@ public final class JdbcLockStore implements LockStore {
 		return this.commands.submit(command);
 	}
 
-	private <T> CompletionStage<T> call(Urgency urgency, ConnectionWorkers.Work<T> work) {
+	private <T> CompletionStage<T> call(Urgency urgency, SqlWork<T> work) {
 		this.sleep.use();
 		return this.workers.call(urgency, work);
 	}

@@ -105,7 +105,7 @@ public record LocationProbe(Location locks, Location application, Outcome outcom
 		return new LocationProbe(written, first.getKey(), first.getValue());
 	}
 
-	private static <T> T use(DataSource source, ConnectionWorkers.Work<T> work) throws SQLException {
+	private static <T> T use(DataSource source, SqlWork<T> work) throws SQLException {
 		Session session = Session.open(source.getConnection(), RESPONSE_TIMEOUT);
 		try {
 			return work.run(session.connection());

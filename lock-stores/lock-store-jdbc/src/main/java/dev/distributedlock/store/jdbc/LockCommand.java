@@ -29,7 +29,6 @@ import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.LockStore.Exchange;
 import dev.distributedlock.store.RenewCommand;
-import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
 import dev.distributedlock.store.state.RecordDecision;
 import dev.distributedlock.store.state.RecordDecision.Ended;
 import org.jspecify.annotations.Nullable;

@@ -101,7 +101,7 @@ final class Session {
 	/**
 	 * Runs work, and retries it after the conflicts that higher isolation levels report.
 	 */
-	<T> T run(ConnectionWorkers.Work<T> work) throws SQLException {
+	<T> T run(SqlWork<T> work) throws SQLException {
 		for (int conflicts = 1;; conflicts++) {
 			try {
 				return work.run(this.connection);

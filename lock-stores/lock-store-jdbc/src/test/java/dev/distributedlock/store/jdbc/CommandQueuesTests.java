@@ -23,7 +23,6 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.LockStore;
-import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
 import dev.distributedlock.store.jdbc.LockCommand.Attempt;
 import dev.distributedlock.store.jdbc.LockCommand.Release;
 import org.junit.jupiter.api.Test;

@@ -36,7 +36,6 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
 import dev.distributedlock.testsupport.LibraryThreads;
 import org.awaitility.Awaitility;
 import org.h2.jdbcx.JdbcDataSource;

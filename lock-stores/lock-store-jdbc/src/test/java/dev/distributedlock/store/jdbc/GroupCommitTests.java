@@ -68,8 +68,8 @@ class GroupCommitTests {
 			GroupCommit attempts = new GroupCommit(parts.queues, rows, new BatchRows(lockTable, rows), workers,
 					new LockTableCheck(lockTable, table));
 			CompletableFuture<AcquireResult> first = deadline().applyTo(() -> acquire(attempts, "first"));
-			CompletableFuture<Boolean> other = deadline().applyTo(
-					() -> workers.call(ConnectionWorkers.Urgency.RELEASE, (connection) -> true).toCompletableFuture());
+			CompletableFuture<Boolean> other = deadline()
+				.applyTo(() -> workers.call(Urgency.RELEASE, (connection) -> true).toCompletableFuture());
 			this.now.addAndGet(TIMEOUT.plusSeconds(1).toNanos());
 			CompletableFuture<AcquireResult> next = deadline().applyTo(() -> acquire(attempts, "next"));
 			connected.countDown();

@@ -26,7 +26,6 @@ import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 import dev.distributedlock.internal.concurrent.Timeline;
-import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
 import org.awaitility.Awaitility;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;

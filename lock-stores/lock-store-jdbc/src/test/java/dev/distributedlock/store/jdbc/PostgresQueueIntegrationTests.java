@@ -424,7 +424,7 @@ class PostgresQueueIntegrationTests extends RandomRecords {
 	}
 
 	/** Begins the second piece of work before the first one is committed. */
-	private <T> T behind(ConnectionWorkers.Work<?> first, ConnectionWorkers.Work<T> second) throws Exception {
+	private <T> T behind(SqlWork<?> first, SqlWork<T> second) throws Exception {
 		try (Connection ahead = this.pool.getConnection(); Connection blocked = this.pool.getConnection()) {
 			ahead.setAutoCommit(false);
 			first.run(ahead);
