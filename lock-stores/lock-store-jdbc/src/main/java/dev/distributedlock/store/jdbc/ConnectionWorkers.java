@@ -72,8 +72,6 @@ final class ConnectionWorkers implements AutoCloseable {
 	/** How long a worker must have been idle to count as surplus. */
 	private static final long SURPLUS_NANOS = Duration.ofMillis(250).toNanos();
 
-	private static final long CHECK_AFTER_NANOS = Duration.ofSeconds(5).toNanos();
-
 	private static final long REJECTION_NANOS = Duration.ofSeconds(1).toNanos();
 
 	private static final long CLOSE_NANOS = Duration.ofMillis(500).toNanos();
@@ -81,6 +79,8 @@ final class ConnectionWorkers implements AutoCloseable {
 	private final SessionSource sessions;
 
 	private final ConnectionOpener opener;
+
+	private final ConnectionValidator validator;
 
 	private final IntSupplier queuedCommands;
 
@@ -125,18 +125,6 @@ final class ConnectionWorkers implements AutoCloseable {
 	private volatile boolean suspended;
 
 	/**
-	 * The time of the last failed call. Connections that have not been used since then
-	 * must be validated.
-	 */
-	private volatile long failedAt;
-
-	/**
-	 * The time of the last failed validation. After a failover, validation would fail for
-	 * all other connections too.
-	 */
-	private volatile long brokenAt;
-
-	/**
 	 * Creates the workers, none of which has started yet.
 	 * @param queuedCommands counts the commands that no call contains yet, for messages
 	 * @param max the maximum number of workers
@@ -150,8 +138,7 @@ final class ConnectionWorkers implements AutoCloseable {
 		this.max = max;
 		this.table = table;
 		this.timeline = timeline;
-		this.failedAt = timeline.nanos();
-		this.brokenAt = this.failedAt;
+		this.validator = new ConnectionValidator(sessions, timeline);
 	}
 
 	/**
@@ -491,7 +478,7 @@ final class ConnectionWorkers implements AutoCloseable {
 				if (next == null) {
 					pause((rested < longest) ? longest - rested : Long.MAX_VALUE);
 				}
-				else if (isUsable(rested) && execute(next)) {
+				else if (ConnectionWorkers.this.validator.validate(this.opened, this.usedAt) && execute(next)) {
 					this.usedAt = ConnectionWorkers.this.timeline.nanos();
 					rest(this);
 				}
@@ -522,20 +509,6 @@ final class ConnectionWorkers implements AutoCloseable {
 				.orElse(ConnectionWorkers.this.suspended ? "the store is asleep or suspended" : "it is not needed");
 		}
 
-		private boolean isUsable(long rested) {
-			long start = ConnectionWorkers.this.timeline.nanos();
-			if (this.usedAt - ConnectionWorkers.this.brokenAt < 0
-					|| ConnectionWorkers.this.sessions.isObsolete(this.opened)) {
-				return false;
-			}
-			if ((rested < CHECK_AFTER_NANOS && this.usedAt - ConnectionWorkers.this.failedAt >= 0)
-					|| this.opened.session().isAlive()) {
-				return true;
-			}
-			ConnectionWorkers.this.brokenAt = start;
-			return false;
-		}
-
 		private <T> boolean execute(SqlCall<T> next) {
 			long start = ConnectionWorkers.this.timeline.nanos();
 			try {
@@ -546,10 +519,11 @@ final class ConnectionWorkers implements AutoCloseable {
 			}
 			// Even after an Error, the caller must not be left waiting.
 			catch (Throwable ex) {
-				ConnectionWorkers.this.failedAt = ConnectionWorkers.this.timeline.nanos();
+				ConnectionWorkers.this.validator.callFailed();
+				long took = ConnectionWorkers.this.timeline.nanos() - start;
 				this.failure = ex;
 				boolean stale = SqlProblem.of(ex).isCuredByReconnecting();
-				if (!next.retried() && (stale || next.isRepeatable(ex, ConnectionWorkers.this.failedAt - start))) {
+				if (!next.retried() && (stale || next.isRepeatable(ex, took))) {
 					if (stale) {
 						ConnectionWorkers.this.sessions.discard(this.opened);
 					}
