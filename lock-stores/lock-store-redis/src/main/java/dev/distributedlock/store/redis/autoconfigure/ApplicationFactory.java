@@ -138,7 +138,7 @@ final class ApplicationFactory implements ApplicationClient {
 		}
 		RedisLogin login = (configuration instanceof WithAuthentication user)
 				? RedisLogin.of(user.getUsername(), user.getPassword().map(String::new).orElse(null), tls)
-				: new RedisLogin(null, null, tls);
+				: RedisLogin.anonymous(tls);
 		return new RedisLocation(servers, login, null);
 	}
 

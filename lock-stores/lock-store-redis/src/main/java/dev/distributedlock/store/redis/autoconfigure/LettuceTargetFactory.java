@@ -104,13 +104,13 @@ final class LettuceTargetFactory {
 
 	private RedisLogin login() {
 		if (this.client.getRedisCredentialsProviderFactory().isPresent()) {
-			return new RedisLogin(null, "(provided)", this.client.isUseSsl());
+			return new RedisLogin(/* username= */ null, "(provided)", this.client.isUseSsl());
 		}
 		if (this.configuration instanceof WithAuthentication user) {
 			String password = user.getPassword().map(String::new).orElse(null);
 			return RedisLogin.of(user.getUsername(), password, this.client.isUseSsl());
 		}
-		return new RedisLogin(null, null, this.client.isUseSsl());
+		return RedisLogin.anonymous(this.client.isUseSsl());
 	}
 
 	LettuceTarget create() {

@@ -40,6 +40,10 @@ public record RedisLogin(@Nullable String username, @Nullable String password, b
 		return new RedisLogin(textOrNull(username), textOrNull(password), tls);
 	}
 
+	static RedisLogin anonymous(boolean tls) {
+		return new RedisLogin(/* username= */ null, /* password= */ null, tls);
+	}
+
 	/**
 	 * Treats empty credentials as absent, as Spring Data does. They result from addresses
 	 * without a user and from properties whose placeholder has an empty default.
