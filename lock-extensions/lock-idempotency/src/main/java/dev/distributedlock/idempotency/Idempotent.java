@@ -58,8 +58,9 @@ import org.springframework.transaction.annotation.Transactional;
  * <p>
  * A message of Spring Messaging, AMQP, Kafka or JMS is compared by its content, without
  * its headers, so a tenant in a header belongs in the key. Spring AMQP and Spring Kafka
- * do not redeliver a message whose call is rejected, unless it is one of a batch. A
- * parameter for manual acknowledgments fails at startup.
+ * do not redeliver a message whose call is rejected, unless it is one of a batch or the
+ * call is not made on the listener's thread. A parameter for manual acknowledgments fails
+ * at startup.
  * <p>
  * Short arguments can be recovered from their stored digests unless
  * {@code distributed-lock.secret} is set.
