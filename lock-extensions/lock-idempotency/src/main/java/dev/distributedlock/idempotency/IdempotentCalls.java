@@ -107,7 +107,7 @@ final class IdempotentCalls {
 			Object result = call.proceed();
 			done = true;
 			if (!transaction.isRollbackOnly()) {
-				store(id, request, method, this.json.write(method, result, () -> flushIfOwn(transaction)), transaction);
+				store(id, request, method, this.json.write(method, result, ResultFlush.of(transaction)), transaction);
 			}
 			else if (!transaction.isNewTransaction()) {
 				storeIfPossible(id, request, method, result, transaction);
@@ -134,13 +134,6 @@ final class IdempotentCalls {
 		}
 	}
 
-	/** A caller's entities may be incomplete, and a batch would flush for each call. */
-	private static void flushIfOwn(TransactionStatus transaction) {
-		if (transaction.isNewTransaction()) {
-			transaction.flush();
-		}
-	}
-
 	private void store(String id, String request, IdempotentMethod method, String result,
 			TransactionStatus transaction) {
 		String digests = this.requests.toStored(request);
@@ -159,8 +152,7 @@ final class IdempotentCalls {
 	private void storeIfPossible(String id, String request, IdempotentMethod method, @Nullable Object result,
 			TransactionStatus transaction) {
 		try {
-			store(id, request, method, this.json.write(method, result, () -> {
-			}), transaction);
+			store(id, request, method, this.json.write(method, result, ResultFlush.never()), transaction);
 		}
 		// After an SQL error, PostgreSQL accepts no statement, and keeps no write.
 		catch (DataAccessException ex) {

@@ -43,7 +43,7 @@ final class LoadedEntities {
 	private static final boolean JPA = isPresent("org.springframework.orm.jpa.EntityManagerHolder")
 			&& isPresent("jakarta.persistence.EntityManager");
 
-	private static final boolean HIBERNATE = isPresent("org.hibernate.Session");
+	static final boolean HIBERNATE = isPresent("org.hibernate.Session");
 
 	private LoadedEntities() {
 	}

@@ -129,26 +129,35 @@ final class ResultJson {
 	 * Returns what is stored for a result, and warns if its copy would differ.
 	 * @param flush sets the versions and timestamps of entities, as the commit would
 	 */
-	String write(IdempotentMethod method, @Nullable Object result, Runnable flush) {
+	String write(IdempotentMethod method, @Nullable Object result, ResultFlush flush) {
+		return flush.beforeLoads(() -> writeWithHead(method, result, flush));
+	}
+
+	private String writeWithHead(IdempotentMethod method, @Nullable Object result, ResultFlush flush) {
 		Optional<ResponseHead> head = WEB ? ResponseHead.of(result, method.bodyType()) : Optional.empty();
 		Type type = head.map((found) -> found.bodyType(method.bodyType())).orElseGet(method::bodyType);
 		Object body = head.isPresent() ? ResponseHead.bodyOf(result) : result;
 		boolean entities = LoadedEntities.areIn(body);
 		if (entities) {
-			flush.run();
-			loadAsResponse(method, body);
+			flush.runIfOwn();
+			if (!loadAsResponse(method, body)) {
+				// A getter may need a value that the flush generates.
+				flush.run();
+			}
 			// Once it is loaded, a lazy collection of values is like any other.
 			entities = LoadedEntities.areIn(body);
 		}
 		return head.map((found) -> WITH_HEAD + found.toJson() + "\n").orElse("") + write(method, type, body, entities);
 	}
 
-	private void loadAsResponse(IdempotentMethod method, @Nullable Object result) {
+	private boolean loadAsResponse(IdempotentMethod method, @Nullable Object result) {
 		try {
 			written(method, result, LARGEST);
+			return true;
 		}
 		catch (RuntimeException | StackOverflowError ex) {
 			// Reported when it happens again, as the result is stored.
+			return false;
 		}
 	}
 

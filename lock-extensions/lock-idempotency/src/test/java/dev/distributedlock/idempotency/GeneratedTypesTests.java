@@ -123,7 +123,8 @@ class GeneratedTypesTests {
 						type(type), new DefaultTransactionAttribute(), null);
 				Object first = create(type, new Choices(seed, -1, seed % 2 == 0));
 				int before = output.length();
-				String stored = json.write(method, first, Assertions::fail);
+				String stored = json.write(method, first,
+						new ResultFlush(Assertions::fail, /* own= */ true));
 				String logged = output.toString().substring(before);
 				if (!logged.contains("repeated calls will")) {
 					return sameData(first, json.read(method, stored));

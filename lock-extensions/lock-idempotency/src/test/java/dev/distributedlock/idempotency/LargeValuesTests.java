@@ -87,7 +87,8 @@ class LargeValuesTests {
 	@EnumSource(names = { "WIDE", "DEEP", "LONG_NAMES", "SHARED" })
 	void resultIsReplayed(Shape shape) {
 		Object result = shape.create(8000, 0);
-		assertThat(result.equals(this.json.read(this.method, this.json.write(this.method, result, Assertions::fail))))
+		assertThat(result.equals(this.json.read(this.method, this.json.write(this.method, result,
+				new ResultFlush(Assertions::fail, /* own= */ true)))))
 			.isTrue();
 	}
 
@@ -108,7 +109,8 @@ class LargeValuesTests {
 	@MethodSource("explosiveValues")
 	void explosiveArgumentIsRejectedAndSuchAResultFailsNoCall(Object value) {
 		assertThatIllegalStateException().isThrownBy(() -> request(value)).withMessageContaining("too many references");
-		String stored = this.json.write(this.method, value, Assertions::fail);
+		String stored = this.json.write(this.method, value,
+				new ResultFlush(Assertions::fail, /* own= */ true));
 		assertThatExceptionOfType(ResultNotReplayableException.class)
 			.isThrownBy(() -> this.json.read(this.method, stored));
 	}
@@ -142,7 +144,7 @@ class LargeValuesTests {
 
 	private void call(Object value) {
 		request(value);
-		this.json.write(this.method, value, Assertions::fail);
+		this.json.write(this.method, value, new ResultFlush(Assertions::fail, /* own= */ true));
 	}
 
 	private static String request(Object argument) {

@@ -247,7 +247,9 @@ class ResultJsonTests {
 		ProblemDetail problem = ProblemDetail.forStatus(402);
 		problem.setProperty("balance", 7L);
 		IdempotentMethod method = returning(ProblemDetail.class);
-		assertThat(boot.read(method, boot.write(method, problem, Assertions::fail))).isEqualTo(problem);
+		assertThat(boot.read(method,
+				boot.write(method, problem, new ResultFlush(Assertions::fail, /* own= */ true))))
+			.isEqualTo(problem);
 	}
 
 	@Test
@@ -262,7 +264,8 @@ class ResultJsonTests {
 	}
 
 	private String write(IdempotentMethod method, Object result) {
-		return this.json.write(method, result, Assertions::fail);
+		return this.json.write(method, result,
+				new ResultFlush(Assertions::fail, /* own= */ true));
 	}
 
 	static IdempotentMethod returning(Type type) {

@@ -47,7 +47,7 @@ import org.springframework.web.bind.annotation.RestController;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a call flushes only a transaction that it has begun.
+ * Tests that a call does not flush a caller's transaction for generated values.
  */
 class FlushIntegrationTests {
 
