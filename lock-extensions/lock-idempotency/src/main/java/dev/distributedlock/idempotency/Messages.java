@@ -63,7 +63,8 @@ final class Messages {
 			+ "|kafka_(offset|receivedPartitionId|receivedTimestamp|timestampType|deliveryAttempt|batchConvertedHeaders)"
 			+ "|amqp_(messageId|deliveryTag|redelivered|consumerTag|timestamp|retryCount|lastInBatch)"
 			+ "|jms_(messageId|redelivered|timestamp|expiration)|JMSXDeliveryCount"
-			+ "|x-death|x-delivery-count|retry_topic-.*");
+			+ "|x-death|x-delivery-count|retry_topic-.*"
+			+ "|kafka_(dlt-)?(original-(offset|partition|timestamp|timestamp-type)|(key-)?exception-.*)");
 
 	private Messages() {
 	}

@@ -50,7 +50,7 @@ final class Redelivery {
 		.compile("org\\.springframework\\.(amqp|kafka|jms)\\.(rabbit\\.)?listener\\..*");
 
 	/** The methods with which Spring AMQP and Spring Kafka deliver a batch. */
-	private static final Set<String> BATCH_METHODS = Set.of("onMessageBatch", "invokeBatchOnMessage");
+	private static final Set<String> BATCH_METHODS = Set.of("onMessageBatch", "invokeBatchOnMessageWithRecordsOrList");
 
 	/** JMS has no way to prevent a redelivery, and its brokers limit the attempts. */
 	private static final Map<String, String> FATAL_EXCEPTIONS = Map.of("amqp",

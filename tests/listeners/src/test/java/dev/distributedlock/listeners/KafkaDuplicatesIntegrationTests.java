@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 import com.example.shop.recipes.KafkaDeadLetters;
@@ -27,9 +28,11 @@ import com.example.shop.recipes.PayoutBatches;
 import com.example.shop.recipes.Payouts;
 import com.example.shop.recipes.Payouts.Payout;
 import dev.distributedlock.idempotency.Idempotent;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -40,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.amqp.rabbit.config.SimpleRabbitListenerContainerFactory;
 import org.springframework.amqp.rabbit.connection.ConnectionFactory;
+import org.springframework.amqp.rabbit.core.RabbitTemplate;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.Lifecycle;
@@ -72,6 +76,8 @@ import static org.assertj.core.api.Assertions.assertThatException;
 class KafkaDuplicatesIntegrationTests {
 
 	private static final int DEFAULT_ATTEMPTS = 10;
+
+	private static final String PAYOUT = "{\"id\":\"%s\",\"cents\":%d}";
 
 	private static final List<String> LISTENERS = List.of("payload", "consumerRecord", "message", "headers",
 			"recordList", "consumerRecords", "messages", "messageOfList");
@@ -122,7 +128,7 @@ class KafkaDuplicatesIntegrationTests {
 
 	@Test
 	void refusedRecordIsNotRetriedByAHandlerWithUnlimitedAttempts() {
-		try (Ledger ledger = start(List.of(Unlimited.class))) {
+		try (Ledger ledger = start(List.of(Unlimited.class, UnlimitedAttempts.class))) {
 			String key = UUID.randomUUID().toString();
 			List.of(key + " 500", key + " 600", key + " 500").forEach((text) -> send(ledger, "unlimited", text));
 			Ledger.await("the third record is replayed", () -> ledger.acknowledgments("unlimited") == 2);
@@ -130,28 +136,69 @@ class KafkaDuplicatesIntegrationTests {
 		}
 	}
 
-	@Test
-	void recipeForBatchesDeadLettersOnlyTheRefusedRecordAlsoAfterAnOutage() {
-		try (Ledger ledger = start(
-				List.of(Json.class, Payouts.class, PayoutBatches.class, KafkaDeadLetters.class, DeadLetters.class),
-				"spring.kafka.listener.type=batch", "spring.kafka.listener.auto-startup=false",
-				"spring.rabbitmq.listener.simple.auto-startup=false")) {
+	/** The last handler would retry a refusal until the first result has expired. */
+	@ParameterizedTest
+	@ValueSource(classes = { KafkaDeadLetters.class, UnlimitedAttempts.class })
+	void recipeForBatchesDeadLettersOnlyTheRefusedRecordAlsoAfterAnOutage(Class<?> handler) {
+		try (Ledger ledger = startWithBatches(PayoutBatches.class, handler, DeadLetters.class)) {
 			String key = UUID.randomUUID().toString();
-			String next = UUID.randomUUID().toString();
-			String json = "{\"id\":\"%s\",\"cents\":%d}";
-			ledger.bean(Payouts.class).pay(new Payout(key, 500));
-			List.of(json.formatted(key, 600), json.formatted(key, 500), json.formatted(next, 500))
-				.forEach((text) -> send(ledger, "payout-batches", text));
-			ledger.duringOutage(1,
-					() -> ledger.bean(KafkaListenerEndpointRegistry.class)
-						.getListenerContainers()
-						.forEach(Lifecycle::start));
-			ledger.awaitPayout(next);
-			List<String> deadLetters = ledger.bean(DeadLetters.class).values;
-			Ledger.await("there is a dead letter", () -> deadLetters.contains(json.formatted(key, 600)));
-			assertThat(deadLetters).filteredOn((text) -> text.startsWith("{")).hasSize(1);
-			assertThat(ledger.payouts(key)).isOne();
+			String next = sendBatchWithRefusedRecord(ledger, key);
+			ledger.duringOutage(1, () -> startListeners(ledger));
+			assertOnlyRefusedRecordIsDeadLettered(ledger, key, next);
 		}
+	}
+
+	/** The container then retries the batch as a whole, whichever record fails next. */
+	@Test
+	void recipeForBatchesDeadLettersOnlyTheRefusedRecordAfterAFailureOfTheWholeBatch() {
+		try (Ledger ledger = startWithBatches(FailingOnce.class, KafkaDeadLetters.class, DeadLetters.class)) {
+			String key = UUID.randomUUID().toString();
+			String next = sendBatchWithRefusedRecord(ledger, key);
+			startListeners(ledger);
+			assertOnlyRefusedRecordIsDeadLettered(ledger, key, next);
+		}
+	}
+
+	@Test
+	void batchIsRetriedIfItsListenerDoesNotCatchTheRefusal() {
+		try (Ledger ledger = startWithBatches(CarelessBatches.class, UnlimitedAttempts.class)) {
+			sendBatchWithRefusedRecord(ledger, UUID.randomUUID().toString());
+			startListeners(ledger);
+			Ledger.await("the batch is retried", () -> ledger.failures().size() >= 3);
+			assertThat(ledger.failures()).allSatisfy((refusal) -> assertThat(refusal).hasNoCause());
+		}
+	}
+
+	private static Ledger startWithBatches(Class<?>... sources) {
+		broker.doWithAdmin((admin) -> admin
+			.deleteRecords(Map.of(new TopicPartition("payout-batches", 0), RecordsToDelete.beforeOffset(-1)))
+			.all()
+			.toCompletionStage()
+			.toCompletableFuture()
+			.join());
+		return start(Stream.concat(Stream.of(Json.class, Payouts.class), Stream.of(sources)).toList(),
+				"spring.kafka.listener.type=batch", "spring.kafka.listener.auto-startup=false",
+				"spring.rabbitmq.listener.simple.auto-startup=false");
+	}
+
+	private static void startListeners(Ledger ledger) {
+		ledger.bean(KafkaListenerEndpointRegistry.class).getListenerContainers().forEach(Lifecycle::start);
+	}
+
+	private static String sendBatchWithRefusedRecord(Ledger ledger, String key) {
+		String next = UUID.randomUUID().toString();
+		ledger.bean(Payouts.class).pay(new Payout(key, 500));
+		List.of(PAYOUT.formatted(key, 600), PAYOUT.formatted(key, 500), PAYOUT.formatted(next, 500))
+			.forEach((text) -> send(ledger, "payout-batches", text));
+		return next;
+	}
+
+	private static void assertOnlyRefusedRecordIsDeadLettered(Ledger ledger, String key, String next) {
+		ledger.awaitPayout(next);
+		List<String> deadLetters = ledger.bean(DeadLetters.class).values;
+		Ledger.await("there is a dead letter", () -> deadLetters.contains(PAYOUT.formatted(key, 600)));
+		assertThat(deadLetters).filteredOn((text) -> text.contains(key) || text.contains(next)).hasSize(1);
+		assertThat(ledger.payouts(key)).isOne();
 	}
 
 	@ParameterizedTest
@@ -190,6 +237,8 @@ class KafkaDuplicatesIntegrationTests {
 	private static void send(Ledger ledger, String topic, String text) {
 		ProducerRecord<String, String> record = new ProducerRecord<>(topic, text.substring(0, 36), text);
 		record.headers().add("traceparent", UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8));
+		record.headers()
+			.add(KafkaHeaders.ORIGINAL_OFFSET, UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8));
 		ledger.bean(KafkaTemplate.class).send(record).join();
 	}
 
@@ -228,7 +277,8 @@ class KafkaDuplicatesIntegrationTests {
 		@KafkaListener(topics = "headers", groupId = "${run}-headers")
 		@Idempotent(name = "headers", key = "#text" + Ledger.KEY)
 		public void headers(@Payload String text, @Headers Map<String, Object> all, ConsumerRecordMetadata metadata,
-				@Header(KafkaHeaders.OFFSET) long offset, @Header(KafkaHeaders.RECEIVED_TIMESTAMP) long time) {
+				@Header(KafkaHeaders.OFFSET) long offset, @Header(KafkaHeaders.RECEIVED_TIMESTAMP) long time,
+				@Header(KafkaHeaders.ORIGINAL_OFFSET) byte[] original) {
 			this.ledger.pay(text);
 		}
 
@@ -287,12 +337,45 @@ class KafkaDuplicatesIntegrationTests {
 
 	}
 
-	static class Unlimited {
+	record CarelessBatches(Payouts payouts) {
+
+		@KafkaListener(topics = "payout-batches", batch = "true")
+		void on(List<Payout> batch) {
+			batch.forEach(this.payouts::pay);
+		}
+
+	}
+
+	static class FailingOnce {
+
+		private final AtomicBoolean failed = new AtomicBoolean();
+
+		private final PayoutBatches recipe;
+
+		FailingOnce(Payouts payouts, RabbitTemplate rabbit, KafkaTemplate<?, ?> kafka) {
+			this.recipe = new PayoutBatches(payouts, rabbit, kafka);
+		}
+
+		@KafkaListener(topics = "payout-batches", batch = "true")
+		void on(List<Payout> batch) {
+			if (!this.failed.getAndSet(true)) {
+				throw new IllegalStateException("A step before the loop has failed");
+			}
+			this.recipe.fromKafka(batch);
+		}
+
+	}
+
+	static class UnlimitedAttempts {
 
 		@Bean
 		static DefaultErrorHandler handler() {
 			return new DefaultErrorHandler(new FixedBackOff(10, FixedBackOff.UNLIMITED_ATTEMPTS));
 		}
+
+	}
+
+	static class Unlimited {
 
 		@KafkaListener(topics = "unlimited")
 		@Transactional

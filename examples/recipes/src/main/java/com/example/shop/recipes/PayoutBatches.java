@@ -10,7 +10,10 @@ import org.springframework.amqp.rabbit.annotation.RabbitListener;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
 import org.springframework.context.annotation.Profile;
 import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.listener.BatchListenerFailedException;
+import org.springframework.kafka.support.KafkaHeaders;
+import org.springframework.messaging.support.MessageBuilder;
 import org.springframework.stereotype.Component;
 
 @Component
@@ -21,9 +24,12 @@ public class PayoutBatches {
 
 	private final RabbitTemplate rabbit;
 
-	PayoutBatches(Payouts payouts, RabbitTemplate rabbit) {
+	private final KafkaTemplate<?, ?> kafka;
+
+	public PayoutBatches(Payouts payouts, RabbitTemplate rabbit, KafkaTemplate<?, ?> kafka) {
 		this.payouts = payouts;
 		this.rabbit = rabbit;
+		this.kafka = kafka;
 	}
 
 	// tag::rabbit[]
@@ -45,11 +51,20 @@ public class PayoutBatches {
 	public void fromKafka(List<Payout> batch) {
 		for (int i = 0; i < batch.size(); i++) {
 			try {
-				this.payouts.pay(batch.get(i));
+				payOrDeadLetter(batch.get(i));
 			}
 			catch (RuntimeException ex) {
 				throw new BatchListenerFailedException("The payout has failed", ex, i);
 			}
+		}
+	}
+
+	private void payOrDeadLetter(Payout payout) {
+		try {
+			this.payouts.pay(payout);
+		}
+		catch (IdempotencyMismatchException | ResultNotReplayableException ex) {
+			this.kafka.send(MessageBuilder.withPayload(payout).setHeader(KafkaHeaders.TOPIC, "payout-batches-dlt").build()).join();
 		}
 	}
 	// end::kafka[]
