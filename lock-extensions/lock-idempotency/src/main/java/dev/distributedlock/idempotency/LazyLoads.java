@@ -15,15 +15,20 @@
  */
 package dev.distributedlock.idempotency;
 
-import java.util.Collections;
-import java.util.Set;
+import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.metamodel.EntityType;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
+import org.hibernate.engine.spi.PersistenceContext;
+import org.hibernate.engine.spi.PersistentAttributeInterceptable;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.event.service.spi.EventListenerRegistry;
+import org.hibernate.event.spi.EventSource;
 import org.hibernate.event.spi.EventType;
 import org.hibernate.event.spi.InitializeCollectionEvent;
 import org.hibernate.event.spi.InitializeCollectionEventListener;
@@ -47,7 +52,7 @@ final class LazyLoads implements InitializeCollectionEventListener, LoadEventLis
 
 	private static final ThreadLocal<Runnable> observers = new ThreadLocal<>();
 
-	private static final Set<SessionFactory> observed = Collections.newSetFromMap(new WeakHashMap<>());
+	private static final Map<SessionFactory, Boolean> observed = new WeakHashMap<>();
 
 	private final MappingMetamodel mapping;
 
@@ -55,14 +60,14 @@ final class LazyLoads implements InitializeCollectionEventListener, LoadEventLis
 		this.mapping = mapping;
 	}
 
+	/** Returns whether each load in the thread's persistence contexts can be observed. */
+	static boolean areObservable() {
+		return entityManagers().allMatch(LazyLoads::register);
+	}
+
 	/** Runs code, and calls the observer before each load in the thread's sessions. */
 	static <T> T observe(Runnable observer, Supplier<T> code) {
-		for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
-			if (resource instanceof EntityManagerHolder holder
-					&& holder.getEntityManager() instanceof Session session) {
-				register(session.getSessionFactory().unwrap(SessionFactoryImplementor.class));
-			}
-		}
+		entityManagers().forEach(LazyLoads::register);
 		observers.set(observer);
 		try {
 			return code.get();
@@ -72,19 +77,38 @@ final class LazyLoads implements InitializeCollectionEventListener, LoadEventLis
 		}
 	}
 
-	private static synchronized void register(SessionFactoryImplementor factory) {
-		if (observed.add(factory)) {
+	private static Stream<EntityManager> entityManagers() {
+		return TransactionSynchronizationManager.getResourceMap()
+			.values()
+			.stream()
+			.filter(EntityManagerHolder.class::isInstance)
+			.map((holder) -> ((EntityManagerHolder) holder).getEntityManager());
+	}
+
+	/** Adds a listener once, and returns whether it is notified of each load. */
+	private static synchronized boolean register(EntityManager entities) {
+		if (!(entities instanceof Session session)) {
+			return false;
+		}
+		SessionFactoryImplementor factory = session.getSessionFactory().unwrap(SessionFactoryImplementor.class);
+		return observed.computeIfAbsent(factory, (key) -> {
 			LazyLoads listener = new LazyLoads(factory.getMappingMetamodel());
 			EventListenerRegistry registry = factory.getEventEngine().getListenerRegistry();
 			registry.getEventListenerGroup(EventType.INIT_COLLECTION).prependListener(listener);
 			registry.getEventListenerGroup(EventType.LOAD).prependListener(listener);
-		}
+			// An entity with enhanced bytecode loads itself without an event.
+			return entities.getMetamodel()
+				.getEntities()
+				.stream()
+				.map(EntityType::getJavaType)
+				.noneMatch(PersistentAttributeInterceptable.class::isAssignableFrom);
+		});
 	}
 
 	@Override
 	public void onInitializeCollection(InitializeCollectionEvent event) {
 		Runnable observer = observers.get();
-		if (observer != null && hasEntities(event.getCollection().getRole())) {
+		if (observer != null && hasEntities(event.getCollection().getRole()) && !isFlushing(event.getSession())) {
 			observer.run();
 		}
 	}
@@ -99,9 +123,15 @@ final class LazyLoads implements InitializeCollectionEventListener, LoadEventLis
 	@Override
 	public void onLoad(LoadEvent event, LoadType type) {
 		Runnable observer = observers.get();
-		if (observer != null && IMMEDIATE_LOAD.equals(type)) {
+		if (observer != null && IMMEDIATE_LOAD.equals(type) && !isFlushing(event.getSession())) {
 			observer.run();
 		}
+	}
+
+	/** A query in a getter may flush, and Hibernate allows no flush within another. */
+	private static boolean isFlushing(EventSource session) {
+		PersistenceContext context = session.getPersistenceContextInternal();
+		return context.isFlushing() || context.getCascadeLevel() > 0;
 	}
 
 }

@@ -67,7 +67,7 @@ final class ResultFlush {
 
 	/** Flushes if the call began the transaction, or if loads cannot be observed. */
 	void runIfOwn() {
-		if (this.own || !LoadedEntities.HIBERNATE) {
+		if (this.own || !LoadedEntities.HIBERNATE || !LazyLoads.areObservable()) {
 			run();
 		}
 	}

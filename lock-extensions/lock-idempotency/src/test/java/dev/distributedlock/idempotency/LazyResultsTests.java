@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import javax.sql.DataSource;
@@ -34,8 +35,12 @@ import jakarta.persistence.FetchType;
 import jakarta.persistence.Id;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.OneToMany;
+import jakarta.persistence.PreUpdate;
+import org.hibernate.Hibernate;
 import org.hibernate.SessionFactory;
 import org.hibernate.annotations.CreationTimestamp;
+import org.hibernate.engine.spi.PersistentAttributeInterceptable;
+import org.hibernate.engine.spi.PersistentAttributeInterceptor;
 import org.hibernate.stat.Statistics;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -99,8 +104,52 @@ class LazyResultsTests {
 				return result.apply(item);
 			});
 			Object first = inCallersTransaction ? shop.inTransaction(call) : call.get();
-			assertThat(shop.items()).containsExactly(2L);
+			assertThat(shop.ids("item")).containsExactly(2L);
 			assertThat(List.of(first, call.get())).map(shop::json).containsOnly(json);
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void removalIsKeptIfAnEnhancedEntityHasAnEagerCollection(boolean inCallersTransaction) {
+		run(List.of(Crate.class, Label.class), """
+				insert into crate (id) values (1);
+				insert into label (id, crate_id) values (1, 1), (2, 1)""", (shop) -> {
+			Supplier<Object> call = () -> shop.call((entities) -> {
+				Label label = entities.find(Label.class, 1L);
+				entities.remove(label);
+				assertThat(label.crate).isExactlyInstanceOf(Crate.class)
+					.matches(Predicate.not(Hibernate::isInitialized));
+				return label.crate;
+			});
+			Object first = inCallersTransaction ? shop.inTransaction(call) : call.get();
+			assertThat(shop.ids("label")).containsExactly(2L);
+			assertThat(List.of(first, call.get())).map(shop::json).containsOnly("{\"size\":1}");
+		});
+	}
+
+	@Test
+	void flushOfAGettersQueryMayLoadInACascade() {
+		assertGetterCanQuery((entities) -> entities.find(Bill.class, 1L).items.remove(0), 1);
+	}
+
+	@Test
+	void flushOfAGettersQueryMayLoadInACallback() {
+		assertGetterCanQuery((entities) -> {
+			entities.find(Item.class, 1L).bill = null;
+			addItem(entities, 3);
+		}, 3);
+	}
+
+	private void assertGetterCanQuery(Consumer<EntityManager> change, int count) {
+		run((shop) -> {
+			Supplier<Object> call = () -> shop.call((entities) -> {
+				change.accept(entities);
+				return new ItemCount(entities, entities.find(Bill.class, 1L));
+			});
+			shop.inTransaction(call);
+			assertThat(shop.ids("item")).hasSize(count);
+			assertThat(shop.json(call.get())).isEqualTo("{\"count\":" + count + "}");
 		});
 	}
 
@@ -148,16 +197,20 @@ class LazyResultsTests {
 	}
 
 	private static void run(Consumer<Shop> test) {
+		run(List.of(Bill.class, Parcel.class, Item.class), """
+				insert into bill (id) values (1);
+				insert into parcel (id) values (1);
+				insert into item (id, bill_id, parcel_id, created) values (1, 1, 1, now()), (2, 1, 1, now())""", test);
+	}
+
+	private static void run(List<Class<?>> entities, String rows, Consumer<Shop> test) {
+		String[] names = entities.stream().map(Class::getName).toArray(String[]::new);
 		new ApplicationContextRunner().withUserConfiguration(Jpa.class, Application.class)
 			.withPropertyValues("distributed-lock.store=none", "spring.datasource.generate-unique-name=true")
+			.withBean(PersistenceManagedTypes.class, () -> PersistenceManagedTypes.of(names))
 			.withBean(Calls.class)
 			.run((context) -> {
-				context.getBean(JdbcTemplate.class)
-					.execute(
-							"""
-									insert into bill (id) values (1);
-									insert into parcel (id) values (1);
-									insert into item (id, bill_id, parcel_id, created) values (1, 1, 1, now()), (2, 1, 1, now())""");
+				context.getBean(JdbcTemplate.class).execute(rows);
 				test.accept(new Shop(context));
 			});
 	}
@@ -181,8 +234,8 @@ class LazyResultsTests {
 			return this.context.getBean(EntityManagerFactory.class).unwrap(SessionFactory.class).getStatistics();
 		}
 
-		List<Long> items() {
-			return this.context.getBean(JdbcTemplate.class).queryForList("select id from item", Long.class);
+		List<Long> ids(String table) {
+			return this.context.getBean(JdbcTemplate.class).queryForList("select id from " + table, Long.class);
 		}
 
 		String json(Object value) {
@@ -207,7 +260,7 @@ class LazyResultsTests {
 		@Id
 		long id;
 
-		@OneToMany(mappedBy = "bill", cascade = CascadeType.ALL)
+		@OneToMany(mappedBy = "bill", cascade = CascadeType.ALL, orphanRemoval = true)
 		List<Item> items;
 
 		public int getSize() {
@@ -246,6 +299,61 @@ class LazyResultsTests {
 		@ManyToOne(fetch = FetchType.LAZY)
 		Parcel parcel;
 
+		@OneToMany(cascade = CascadeType.ALL)
+		List<Item> parts;
+
+		@PreUpdate
+		void loadParcel() {
+			Hibernate.initialize(this.parcel);
+		}
+
+	}
+
+	/** Has the members that Hibernate's bytecode enhancement adds for lazy loading. */
+	@Entity(name = "crate")
+	static class Crate implements PersistentAttributeInterceptable {
+
+		@Id
+		long id;
+
+		@OneToMany(mappedBy = "crate", cascade = CascadeType.ALL, fetch = FetchType.EAGER)
+		List<Label> labels;
+
+		transient PersistentAttributeInterceptor interceptor;
+
+		public int getSize() {
+			return ((List<?>) this.interceptor.readObject(this, "labels", this.labels)).size();
+		}
+
+		@Override
+		public PersistentAttributeInterceptor $$_hibernate_getInterceptor() {
+			return this.interceptor;
+		}
+
+		@Override
+		public void $$_hibernate_setInterceptor(PersistentAttributeInterceptor interceptor) {
+			this.interceptor = interceptor;
+		}
+
+	}
+
+	@Entity(name = "label")
+	static class Label {
+
+		@Id
+		long id;
+
+		@ManyToOne(fetch = FetchType.LAZY)
+		Crate crate;
+
+	}
+
+	record ItemCount(@JsonIgnore EntityManager entities, @JsonIgnore Bill bill) {
+
+		public long getCount() {
+			return this.entities.createQuery("select count(i) from item i", Long.class).getSingleResult();
+		}
+
 	}
 
 	record Weight(@JsonIgnore Parcel parcel) {
@@ -267,12 +375,11 @@ class LazyResultsTests {
 	static class Jpa {
 
 		@Bean
-		LocalContainerEntityManagerFactoryBean entityManagerFactory(DataSource source) {
+		LocalContainerEntityManagerFactoryBean entityManagerFactory(DataSource source, PersistenceManagedTypes types) {
 			LocalContainerEntityManagerFactoryBean factory = new LocalContainerEntityManagerFactoryBean();
 			factory.setDataSource(source);
 			factory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
-			factory.setManagedTypes(
-					PersistenceManagedTypes.of(Bill.class.getName(), Parcel.class.getName(), Item.class.getName()));
+			factory.setManagedTypes(types);
 			factory.getJpaPropertyMap().put("hibernate.hbm2ddl.auto", "create");
 			factory.getJpaPropertyMap().put("hibernate.generate_statistics", true);
 			return factory;
