@@ -2,7 +2,13 @@
 local function admits(maxHolders)
 	return count < math.min(limit, tonumber(maxHolders))
 end
+-- The fields of a shared lock say when its leases end, so its expiry only cleans up. It is at least a
+-- second away, because PEXPIRE deletes a key at once if the time passes during the command, and the
+-- rest of the script relies on the key.
 local function lastAtLeast(lease)
+	if not single and tonumber(lease) < 1000 then
+		lease = '1000'
+	end
 	if redis.call('PTTL', lock) < tonumber(lease) then
 		redis.call('PEXPIRE', lock, lease)
 	end

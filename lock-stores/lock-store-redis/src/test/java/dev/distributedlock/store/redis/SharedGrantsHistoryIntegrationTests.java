@@ -320,6 +320,8 @@ class SharedGrantsHistoryIntegrationTests {
 	}
 
 	private void end(String trusted) throws IOException {
+		// The last step may have been a renewal, which does not remove ended leases.
+		release("nobody", trusted);
 		while (!this.grants.isEmpty() || !this.waiting.isEmpty()) {
 			for (String owner : List.copyOf(this.grants.keySet())) {
 				release(owner, trusted);

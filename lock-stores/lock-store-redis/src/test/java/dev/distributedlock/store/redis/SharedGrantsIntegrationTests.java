@@ -163,8 +163,7 @@ class SharedGrantsIntegrationTests {
 		assertThat(this.server.send("HLEN", name)).isEqualTo(1L);
 	}
 
-	// A lease of 1 ms may be over before Redis has set it: the field is gone then, not
-	// its count.
+	// Earlier scripts could lose the field of a very short lease, but not its count.
 	@Test
 	void holderThatIsCountedOnlyIsForgottenWithItsLease() throws Exception {
 		granted(oneOfTwo("a", Duration.ofMillis(20)));
@@ -174,6 +173,26 @@ class SharedGrantsIntegrationTests {
 		assertThat(get(this.store.release(KEY, "b"))).isTrue();
 		assertThat(get(this.store.release(KEY, "c"))).isTrue();
 		assertThat(this.view.entries()).isEmpty();
+	}
+
+	@Test
+	void lockExpiresIfALeaseEndsWhileAReleaseGrantsIt() throws Exception {
+		granted(alone("holder", false));
+		try (RespClient somebody = this.server.client()) {
+			queueAnExpiringReaderAndAWriter(somebody);
+			assertThat(get(this.store.release(KEY, "holder"))).isTrue();
+			assertThat(this.server.send("PTTL", new RedisKeys("lock").lock(KEY))).as("time to live").isNotEqualTo(-1L);
+			assertThat(attempt("writer", "somebody", 1)).startsWith(1L);
+		}
+	}
+
+	@Test
+	void attemptIsAnsweredIfALeaseEndsWhileItGrantsTheLock() {
+		try (RespClient somebody = this.server.client()) {
+			queueAnExpiringReaderAndAWriter(somebody);
+			assertThat(attempt("latecomer", "", 1)).startsWith(0L);
+			assertThat(attempt("writer", "somebody", 1)).startsWith(1L);
+		}
 	}
 
 	@Test
@@ -243,6 +262,18 @@ class SharedGrantsIntegrationTests {
 			}
 		}
 		return results;
+	}
+
+	/**
+	 * The reader's lease of zero always ends within the script that grants it. A lease of
+	 * a millisecond does so about once in 10 000 grants.
+	 */
+	private void queueAnExpiringReaderAndAWriter(RespClient somebody) {
+		somebody.send("SUBSCRIBE", "somebody");
+		long future = (System.currentTimeMillis() + 600_000) * 1000;
+		this.server.send("ZADD", new RedisKeys("lock").queue(KEY), Long.toString(future),
+				"reader\nsomebody\n0\n1\n0\n" + LockRequest.SHARED + "\ntest", Long.toString(future + 1),
+				"writer\nsomebody\n30000\n1\n0\n1\ntest");
 	}
 
 	private List<Object> attempt(String owner, String channel, int maxHolders) {
