@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class RedisErrors {
 
 	private static final Pattern CODE = Pattern.compile("(?:^|[ :]-?)(READONLY|LOADING|MASTERDOWN|CLUSTERDOWN|TRYAGAIN"
-			+ "|ASK|MOVED|BUSY|NOREPLICAS|NOAUTH|WRONGPASS|NOPERM|OOM|MISCONF|WRONGTYPE|LOCKFORMAT|RECOVERING)\\b");
+			+ "|ASK|MOVED|BUSY|NOREPLICAS|NOSCRIPT|NOAUTH|WRONGPASS|NOPERM|OOM|MISCONF|WRONGTYPE|LOCKFORMAT|RECOVERING)\\b");
 
 	// the Redis message, which has no error code, for a command within a script
 	private static final Pattern NO_PERMISSION = Pattern.compile("The user executing the script|ACL failure in script");
@@ -58,17 +58,20 @@ final class RedisErrors {
 			"WRONGTYPE", "another application uses a key of the same name: choose another key prefix", //
 			"LOCKFORMAT", "a later version of this library has written the lock: upgrade this instance");
 
-	private static final Map<String, String> PASSING = Map.of( //
-			"READONLY", "this node is a replica, a failover may be in progress", //
-			"LOADING", "the server is loading its data", //
-			"MASTERDOWN", "the replica has lost its master", //
-			"CLUSTERDOWN", "the cluster does not serve all slots", //
-			"TRYAGAIN", "slots of the cluster are being moved", //
-			"ASK", "slots of the cluster are being moved", //
-			"MOVED", "slots of the cluster have moved", //
-			"BUSY", "a script blocks the server", //
-			"NOREPLICAS", "too few replicas are connected to the master", //
-			"MAXCLIENTS", "the server accepts no more connections");
+	private static final Map<String, String> PASSING = Map.ofEntries(
+			Map.entry("READONLY", "this node is a replica, a failover may be in progress"),
+			Map.entry("LOADING", "the server is loading its data"),
+			Map.entry("MASTERDOWN", "the replica has lost its master"),
+			Map.entry("CLUSTERDOWN", "the cluster does not serve all slots"),
+			Map.entry("TRYAGAIN", "slots of the cluster are being moved"),
+			Map.entry("ASK", "slots of the cluster are being moved"),
+			Map.entry("MOVED", "slots of the cluster have moved"), //
+			Map.entry("BUSY", "a script blocks the server"),
+			Map.entry("NOREPLICAS", "too few replicas are connected to the master"),
+			// The transports send a missing script themselves. Redisson's script cache
+			// turns that into two commands, which may reach different servers.
+			Map.entry("NOSCRIPT", "a script was missing again after it was loaded, a failover may be in progress"),
+			Map.entry("MAXCLIENTS", "the server accepts no more connections"));
 
 	private RedisErrors() {
 	}
