@@ -26,7 +26,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import dev.distributedlock.DistributedLockException;
-import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockOptions;
@@ -34,12 +33,14 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.engine.WaitOutcome.Granted;
 import dev.distributedlock.engine.WaitOutcome.Rejected;
+import dev.distributedlock.engine.WaitOutcome.Turn;
 import dev.distributedlock.internal.call.CallContext;
 import dev.distributedlock.internal.call.DecoratedCalls;
-import dev.distributedlock.internal.call.Emission;
 import dev.distributedlock.internal.call.HeldLeases;
+import dev.distributedlock.internal.call.LeaseAccess;
 import dev.distributedlock.internal.call.LockBatches;
 import dev.distributedlock.internal.call.LockSequence;
+import dev.distributedlock.internal.call.Requester;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.internal.hook.HeldPool;
 import dev.distributedlock.internal.hook.LockTracer;
@@ -85,7 +86,7 @@ final class Acquirer implements LockBatches.Factory {
 
 	Acquirer(LockTable locks, AdmissionControl admission, WakeUpGate gate, Timeline time, long commandTimeout,
 			StoreTraits traits, Rejections rejections, EventDispatcher listeners, Executor callers,
-			LockSettings settings, DeadlockDetector deadlocks, Supplier<@Nullable HeldPool> pools) {
+			LockSettings settings, Reentry reentry, DeadlockDetector deadlocks, Supplier<@Nullable HeldPool> pools) {
 		this.locks = locks;
 		this.admission = admission;
 		this.gate = gate;
@@ -97,7 +98,7 @@ final class Acquirer implements LockBatches.Factory {
 		this.callers = callers;
 		this.settings = settings;
 		this.clock = gate::nanos;
-		this.reentry = new Reentry(locks, time, rejections);
+		this.reentry = reentry;
 		this.deadlocks = deadlocks;
 		this.pools = pools;
 	}
@@ -107,25 +108,27 @@ final class Acquirer implements LockBatches.Factory {
 	 */
 	DefaultLockLease acquire(LockRequest request, @Nullable Duration waitLimit, LockTracer tracer) {
 		ResolvedRequest call = call(request, waitLimit, Thread.currentThread());
-		DefaultLockLease lease = this.reentry.reenter(call);
+		LeaseAccess access = CallContext.access(call.key(), Requester.BLOCKING);
+		DefaultLockLease lease = this.reentry.reenter(call, access);
 		if (lease != null) {
 			return lease;
 		}
-		return (tracer == LockTracer.NONE) ? acquire(call) : tracer.trace(List.of(request), () -> acquire(call));
+		return (tracer == LockTracer.NONE) ? acquire(call, access)
+				: tracer.trace(List.of(request), () -> acquire(call, access));
 	}
 
-	private DefaultLockLease acquire(ResolvedRequest call) {
-		Waiter waiter = waiter(call, this.gate.pass());
+	private DefaultLockLease acquire(ResolvedRequest call, LeaseAccess access) {
+		Waiter waiter = waiter(call, access, this.gate.pass());
 		while (true) {
 			try {
 				DefaultLockLease lease = report(waiter, await(waiter));
 				if (lease != null) {
-					return lease.attached();
+					return (waiter.decision instanceof Turn) ? this.reentry.useTurn(call, lease) : lease.attached();
 				}
 			}
 			catch (Throwable ex) {
 				// The next heartbeat releases whatever an Error has left behind.
-				waiter.abandoned = true;
+				waiter.abandon();
 				throw ex;
 			}
 			waiter = waiter.repeat(this.commandTimeout);
@@ -135,9 +138,10 @@ final class Acquirer implements LockBatches.Factory {
 	/** Acquires a lock without blocking. The lease is not bound to a thread. */
 	CompletionStage<LockLease> acquireAsync(LockRequest request, @Nullable Duration waitLimit, LockTracer tracer) {
 		ResolvedRequest call;
+		LeaseAccess access = CallContext.access(request.key(), Requester.DETACHED);
 		try {
 			call = call(request, waitLimit, /* thread= */ null);
-			CompletionStage<LockLease> nested = this.reentry.reenterAsync(call);
+			CompletionStage<LockLease> nested = this.reentry.reenterAsync(call, access);
 			if (nested != null) {
 				return nested;
 			}
@@ -148,21 +152,20 @@ final class Acquirer implements LockBatches.Factory {
 		CompletableFuture<LockLease> result = tracer.traceAsync(List.of(request));
 		HeldLeases held = CallContext.heldWhileWaiting();
 		if (this.gate.tryPass()) {
-			Waiter waiter = waiter(call, 0);
-			waiter.emission = CallContext.withholding(call.key());
-			acquire(waiter, held, result);
+			acquire(waiter(call, access, 0), held, result);
 		}
 		else {
-			acquireAfterWakeUp(call, held, result);
+			acquireAfterWakeUp(call, access, held, result);
 		}
 		return result;
 	}
 
-	private void acquireAfterWakeUp(ResolvedRequest call, HeldLeases held, CompletableFuture<LockLease> result) {
+	private void acquireAfterWakeUp(ResolvedRequest call, LeaseAccess access, HeldLeases held,
+			CompletableFuture<LockLease> result) {
 		this.gate.passLater((waited) -> {
 			try {
 				if (!result.isDone()) {
-					acquire(waiter(call, waited), held, result);
+					acquire(waiter(call, access, waited), held, result);
 				}
 			}
 			catch (Throwable ex) {
@@ -199,7 +202,7 @@ final class Acquirer implements LockBatches.Factory {
 			waiter.decided().thenAccept(decided::complete);
 		}
 		catch (Throwable ex) {
-			waiter.abandoned = true;
+			waiter.abandon();
 			result.completeExceptionally(ex);
 		}
 	}
@@ -217,20 +220,24 @@ final class Acquirer implements LockBatches.Factory {
 	private void end(Waiter waiter, @Nullable DefaultLockLease lease, @Nullable Throwable failure, HeldLeases held,
 			CompletableFuture<LockLease> result) {
 		if (failure != null) {
-			waiter.abandoned = true;
+			waiter.abandon();
 			result.completeExceptionally(Objects.requireNonNullElse(failure.getCause(), failure));
 		}
 		else if (lease == null) {
 			acquire(waiter.repeat(this.commandTimeout), held, result);
+		}
+		else if (waiter.decision instanceof Turn) {
+			this.reentry.useTurnAsync(waiter.call, lease, result);
 		}
 		else if (!result.complete(lease)) {
 			lease.releaseUnusedAsync();
 		}
 	}
 
-	private Waiter waiter(ResolvedRequest call, long wakeUpNanos) {
+	private Waiter waiter(ResolvedRequest call, LeaseAccess access, long wakeUpNanos) {
 		long startedAt = this.time.nanos();
 		Waiter waiter = new Waiter(call, startedAt, startedAt + this.commandTimeout);
+		waiter.access = access;
 		waiter.wakeUpNanos = wakeUpNanos;
 		return waiter;
 	}
@@ -240,6 +247,7 @@ final class Acquirer implements LockBatches.Factory {
 		if (waiter.waiting) {
 			this.listeners.publishWait(waiter);
 		}
+		this.reentry.awaitTurn(waiter);
 	}
 
 	private WaitOutcome await(Waiter waiter) {
@@ -284,7 +292,10 @@ final class Acquirer implements LockBatches.Factory {
 					() -> this.listeners.publishHere((listener) -> listener.waitEnded(request)));
 		}
 		if (outcome instanceof Rejected rejected) {
-			throw notAcquired(waiter, failure(waiter, rejected));
+			throw notAcquired(waiter, this.reentry.explain(waiter, rejected.exception().get()));
+		}
+		if (outcome instanceof Turn turn) {
+			return turn.lease();
 		}
 		if (outcome instanceof Granted granted) {
 			if (deliver(granted.lease(), waiter.waited(this.time.nanos()))) {
@@ -296,17 +307,6 @@ final class Acquirer implements LockBatches.Factory {
 			throw notAcquired(waiter, this.rejections.expired(request));
 		}
 		return null;
-	}
-
-	// An asynchronous call is not rejected before its wait has ended, because a stream
-	// that has emitted its last element completes without further demand.
-	private DistributedLockException failure(Waiter waiter, Rejected rejected) {
-		DistributedLockException failure = rejected.exception().get();
-		boolean timedOut = failure instanceof LockBusyException busy && busy.waitTime().isPresent();
-		Emission emission = (waiter.thread() != null) ? CallContext.withholding(waiter.key()) : waiter.emission;
-		return (timedOut
-				&& this.reentry.waitsForItself(waiter.call, emission, /* timedOut= */ true))
-						? this.rejections.ownStream(waiter.request()) : failure;
 	}
 
 	/** Notifies listeners that the caller gets a lease, unless the lease has expired. */

@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One holder's use of a lock, with its own token and the leases of nested calls. Ends
  * when all of them are closed.
+ * <p>
+ * If a transaction keeps it, further calls of that transaction use it one after another.
+ * A <em>turn</em> is one of these calls with its nested ones, or several readers.
  */
 final class CriticalSection {
 
@@ -83,6 +86,12 @@ final class CriticalSection {
 
 	private volatile List<DefaultLockLease> leases;
 
+	/** The number of the latest turn. Changed under the lock's monitor. */
+	private volatile int turn;
+
+	/** How many holders the call that began that turn allows. */
+	private volatile int turnHolders;
+
 	/** Whether its caller has received it. */
 	volatile boolean delivered;
 
@@ -117,6 +126,7 @@ final class CriticalSection {
 		this.since = now;
 		this.origin = origin;
 		this.keptUntil = now + waiter.call.holdAtLeast().toNanos();
+		this.turnHolders = waiter.request().maxHolders();
 		this.first = factory.newLease(this, waiter.request().name());
 		this.leases = List.of(this.first);
 		this.renewer = new LeaseRenewer(this, grant, waiter.call, now);
@@ -250,17 +260,62 @@ final class CriticalSection {
 		return this.factory.newLease(this, name);
 	}
 
-	/** Adds the lease of a nested call, unless all others are closed. */
-	boolean nest(DefaultLockLease lease, long until) {
-		if (this.over || allClosed()) {
+	/** Returns whether a call of the turn to which a lease belongs is still running. */
+	boolean isInTurn(DefaultLockLease lease) {
+		return lease.isRunning() || (lease.turn == this.turn && hasRunningCall());
+	}
+
+	private boolean hasRunningCall() {
+		for (DefaultLockLease lease : this.leases) {
+			if (lease.isRunning()) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	/** Returns whether a call of the running turn would wait for that turn. */
+	boolean isUpgradeOfTurn(LockRequest wanted) {
+		return this.turnHolders > wanted.maxHolders();
+	}
+
+	/**
+	 * Returns how long a later call of the transaction must wait for its turn, in
+	 * nanoseconds: {@link Long#MAX_VALUE} while it waits for an earlier call.
+	 */
+	long untilTurn(LockRequest wanted, long now) {
+		if (joinsReaders(wanted)) {
+			return 0;
+		}
+		return hasRunningCall() ? Long.MAX_VALUE : Math.max(0, this.keptUntil - now);
+	}
+
+	private boolean joinsReaders(LockRequest wanted) {
+		return wanted.maxHolders() == LockRequest.SHARED && this.turnHolders == LockRequest.SHARED;
+	}
+
+	/**
+	 * Adds the lease of a further call, unless that must wait or the section has ended.
+	 * @param enclosing the lease under which the call runs, or {@code null} if it begins
+	 * a turn
+	 */
+	boolean nest(DefaultLockLease lease, @Nullable DefaultLockLease enclosing, ResolvedRequest call, long now) {
+		boolean admitted = (enclosing != null) ? isInTurn(enclosing) : untilTurn(call.request(), now) == 0;
+		if (!admitted || this.over || allClosed()) {
 			return false;
 		}
+		if (enclosing == null && !joinsReaders(call.request())) {
+			int next = this.turn + 1;
+			this.turn = next;
+			this.turnHolders = call.request().maxHolders();
+		}
+		lease.turn = this.turn;
 		List<DefaultLockLease> all = new ArrayList<>(this.leases);
 		all.removeIf((known) -> known != this.first && known.isClosed());
 		all.add(lease);
 		this.leases = List.copyOf(all);
 		lease.keptBefore = this.keptUntil;
-		this.keptUntil = Math.max(this.keptUntil, until);
+		this.keptUntil = Math.max(this.keptUntil, now + call.holdAtLeast().toNanos());
 		return true;
 	}
 

@@ -102,13 +102,20 @@ final class DeadlockDetector {
 	/** Watches a caller that holds the given leases, until its wait has ended. */
 	void watch(Waiter waiter, HeldLeases held) {
 		if (held != HeldLeases.NONE && this.mode != DeadlockDetection.OFF && waiter.isInLine()) {
-			waiter.decided().thenRun(this.time.after(DELAY, () -> check(new Wait(waiter, sections(held)))));
+			watch(waiter, DELAY, () -> check(new Wait(waiter, sections(held))));
 			if (this.mode == DeadlockDetection.FAIL && this.traits.has(StoreFeature.HOLDER)) {
-				waiter.decided()
-					.thenRun(this.time.after(DistributedDeadlockDetector.DELAY,
-							() -> this.distributed.add(waiter, sections(held))));
+				watch(waiter, DistributedDeadlockDetector.DELAY, () -> this.distributed.add(waiter, sections(held)));
 			}
 		}
+	}
+
+	private void watch(Waiter waiter, long delay, Runnable check) {
+		waiter.decided().thenRun(this.time.after(delay, () -> {
+			// A successor needs no release, only the end of an earlier call.
+			if (waiter.access.kept(waiter.key()).isEmpty()) {
+				check.run();
+			}
+		}));
 	}
 
 	List<Deadlock> latest() {

@@ -35,6 +35,7 @@ import dev.distributedlock.StaleTokenException;
 import dev.distributedlock.engine.OutageTracker.Command;
 import dev.distributedlock.internal.call.CallContext;
 import dev.distributedlock.internal.call.LeaseHooks;
+import dev.distributedlock.internal.call.LeaseState;
 import dev.distributedlock.internal.concurrent.Timeline;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,8 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 
 	private final EventDispatcher listeners;
 
+	private final Successors successors;
+
 	private final Executor callers;
 
 	private final Executor releasers;
@@ -68,6 +71,9 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 
 	private volatile boolean closed;
 
+	/** Whether its call has ended, and a transaction postpones the release. */
+	private volatile boolean kept;
+
 	private volatile boolean unbound;
 
 	private volatile LockContext.Scope scope = NONE;
@@ -78,13 +84,18 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 	/** The end of the minimum hold time before this lease raised it. */
 	long keptBefore;
 
+	/** The turn of its section to which its call belongs. */
+	volatile int turn;
+
 	DefaultLockLease(CriticalSection section, String name, Policy policy, Timeline time, StoreGateway gateway,
-			Rejections rejections, EventDispatcher listeners, Executor callers, Executor releasers) {
+			Rejections rejections, EventDispatcher listeners, Successors successors, Executor callers,
+			Executor releasers) {
 		this.policy = policy;
 		this.time = time;
 		this.gateway = gateway;
 		this.rejections = rejections;
 		this.listeners = listeners;
+		this.successors = successors;
 		this.callers = callers;
 		this.releasers = releasers;
 		this.lock = section.lock;
@@ -104,6 +115,16 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 		return this.closed;
 	}
 
+	@Override
+	public boolean isKept() {
+		return this.kept && !this.closed;
+	}
+
+	/** Returns whether its call may still be working. */
+	boolean isRunning() {
+		return !this.kept && !this.closed;
+	}
+
 	boolean isUnbound() {
 		return this.unbound;
 	}
@@ -115,7 +136,7 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 	/** Makes this the innermost lease of the current thread until it is closed. */
 	DefaultLockLease attached() {
 		this.acquirer = Thread.currentThread();
-		this.scope = CallContext.acquired(this);
+		this.scope = CallContext.add(this, LeaseState.ACQUIRED);
 		if (isClosed()) {
 			// A listener closed it as soon as it was acquired.
 			endScope();
@@ -125,7 +146,7 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 
 	/** Ends re-entrancy for a thread that acquired the lease manually. */
 	void forgetThread() {
-		if (this.acquirer != null && !CallContext.isSection(this.scope)) {
+		if (this.acquirer != null && !CallContext.isBlockingCall(this.scope)) {
 			endScope();
 		}
 	}
@@ -145,10 +166,18 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 	}
 
 	@Override
-	public Runnable retain() {
-		DefaultLockLease nested = this.section.newLease(this.name);
-		nested.unbound = true;
-		return nested.nest(Duration.ZERO) ? nested::drop : Timeline.NO_TASK;
+	public void keep() {
+		this.kept = true;
+		this.successors.wake(key());
+	}
+
+	@Override
+	public Runnable schedule(Duration delay, Runnable task) {
+		if (delay.isZero()) {
+			this.releasers.execute(task);
+			return Timeline.NO_TASK;
+		}
+		return this.time.after(delay.toNanos(), () -> this.releasers.execute(task));
 	}
 
 	@Override
@@ -156,12 +185,15 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 		return this.policy.standbysPoll;
 	}
 
-	/** Adds this lease to its section, unless the section has just ended. */
-	boolean nest(Duration holdAtLeast) {
+	/**
+	 * Adds this lease to its section, or closes it.
+	 * @see CriticalSection#nest
+	 */
+	boolean nest(@Nullable DefaultLockLease enclosing, ResolvedRequest call) {
 		boolean nested = false;
 		try {
 			synchronized (this.lock) {
-				nested = this.section.nest(this, this.time.nanos() + holdAtLeast.toNanos());
+				nested = this.section.nest(this, enclosing, call, this.time.nanos());
 			}
 			return nested;
 		}
@@ -430,6 +462,9 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 				this.lock.expire(this.section, now, effects);
 			}
 		});
+		if (!last[0]) {
+			this.successors.wake(key());
+		}
 		return last[0];
 	}
 

@@ -73,6 +73,8 @@ final class Engine implements LockFactory {
 
 	private final LockMaintenance maintenance;
 
+	private final Successors successors = new Successors();
+
 	private final OverdueHolds overdue = new OverdueHolds();
 
 	private final Map<HeldPool, PoolDeadlockDetector> pools = new ConcurrentHashMap<>();
@@ -144,7 +146,8 @@ final class Engine implements LockFactory {
 
 	Acquirer newAcquirer(LockSettings settings, DeadlockDetector deadlocks, Supplier<@Nullable HeldPool> heldPools) {
 		return new Acquirer(this.locks, this.admission, this.gateway.gate(), this.time, this.policy.timeout,
-				this.gateway.traits(), this.rejections, this.listeners, this.callers, settings, deadlocks, heldPools);
+				this.gateway.traits(), this.rejections, this.listeners, this.callers, settings,
+				new Reentry(this.locks, this.successors, this.time, this.rejections), deadlocks, heldPools);
 	}
 
 	DeadlockDetector newDeadlockDetector(DeadlockDetection mode) {
@@ -186,7 +189,7 @@ final class Engine implements LockFactory {
 	@Override
 	public DefaultLockLease newLease(CriticalSection section, String name) {
 		return new DefaultLockLease(section, name, this.policy, this.time, this.gateway, this.rejections,
-				this.listeners, this.callers, this.releasers);
+				this.listeners, this.successors, this.callers, this.releasers);
 	}
 
 }

@@ -30,6 +30,7 @@ import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.TooManyWaitersException;
 import dev.distributedlock.engine.WaitOutcome.Rejected;
+import dev.distributedlock.internal.call.LeaseAccess.Relation;
 import dev.distributedlock.internal.hook.HeldPool;
 import dev.distributedlock.store.StoreTraits;
 import org.jspecify.annotations.Nullable;
@@ -132,13 +133,18 @@ final class Rejections {
 				+ ": it would wait for itself. Acquire it in that mode in the first place, or release the shared lock first");
 	}
 
-	/**
-	 * Returns the exception for a caller that requests the lock of a stream it consumes.
-	 */
-	LockDeadlockException ownStream(LockRequest request) {
-		return new LockDeadlockException(lock(request) + " is held by the Flux or Flow whose element this caller is "
-				+ "processing, and that stream is waiting for the caller: it would wait for itself. Collect the elements "
-				+ "first, with collectList() or toList(), or make both calls inside one method that has this lock");
+	/** Returns the exception for a caller that is run by the holder that it waits for. */
+	LockDeadlockException ownHolder(LockRequest request, Relation relation) {
+		return new LockDeadlockException(lock(request) + " is held by " + switch (relation) {
+			case STREAM -> "the Flux or Flow whose element this caller is processing: it would wait for itself. "
+					+ "Collect the elements first, with collectList() or toList(), or make both calls inside "
+					+ "one method that has this lock";
+			case RUN_BLOCKING -> "the coroutine that has called runBlocking, which is a separate caller: it would "
+					+ "wait for itself. Make the functions in between suspending, and remove runBlocking";
+			case RESUMED -> "a call that has resumed this unconfined coroutine on its own thread: blocking that "
+					+ "thread would stop the holder. Make the call in withContext(Dispatchers.IO), or call a "
+					+ "suspending function";
+		});
 	}
 
 	/** Returns the rejection for the caller that is chosen to break a deadlock. */

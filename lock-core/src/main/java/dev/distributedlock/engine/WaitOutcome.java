@@ -32,6 +32,14 @@ sealed interface WaitOutcome {
 	record Granted(DefaultLockLease lease) implements WaitOutcome {
 	}
 
+	/**
+	 * The caller has its turn in a section that its transaction keeps.
+	 *
+	 * @param lease a further lease of that section
+	 */
+	record Turn(DefaultLockLease lease) implements WaitOutcome {
+	}
+
 	/** The grant ended before it was confirmed, so the caller starts again. */
 	record Expired() implements WaitOutcome {
 	}

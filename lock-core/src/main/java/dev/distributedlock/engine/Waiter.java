@@ -26,7 +26,8 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.WaitOutcome.Rejected;
-import dev.distributedlock.internal.call.Emission;
+import dev.distributedlock.engine.WaitOutcome.Turn;
+import dev.distributedlock.internal.call.LeaseAccess;
 import dev.distributedlock.internal.hook.HeldPool;
 import org.jspecify.annotations.Nullable;
 
@@ -79,10 +80,8 @@ final class Waiter implements StoreGateway.Recipient {
 	 */
 	@Nullable HeldPool pool;
 
-	/**
-	 * The signal during which an asynchronous call was made, if its stream has the key.
-	 */
-	@Nullable Emission emission;
+	/** What its caller may use instead of a new grant. */
+	LeaseAccess access = LeaseAccess.NONE;
 
 	/** Stops counting it as a web server thread; {@code null} if it is not counted. */
 	private @Nullable Runnable leaveServer;
@@ -126,6 +125,7 @@ final class Waiter implements StoreGateway.Recipient {
 	Waiter repeat(long commandTimeout) {
 		Waiter next = new Waiter(this.call, this.startedAt, this.startedAt + commandTimeout);
 		next.repeated = true;
+		next.access = this.access;
 		next.wakeUpNanos = this.wakeUpNanos;
 		return next;
 	}
@@ -206,6 +206,26 @@ final class Waiter implements StoreGateway.Recipient {
 		LocalLock joined = this.lock;
 		if (joined != null && !this.outcome.isDone()) {
 			joined.dispatch((now, effects) -> joined.leave(this, reason, now, effects));
+		}
+	}
+
+	/** Ends its wait with a turn, unless it has already ended. */
+	boolean take(Turn turn) {
+		LocalLock joined = Objects.requireNonNull(this.lock);
+		joined.dispatch((now, effects) -> {
+			if (isInLine()) {
+				joined.decide(this, turn, effects);
+			}
+		});
+		return this.decision == turn;
+	}
+
+	/** Records that its call has ended with an Error. */
+	void abandon() {
+		this.abandoned = true;
+		// The heartbeat finds only the first lease of a section.
+		if (this.decision instanceof Turn turn) {
+			turn.lease().drop();
 		}
 	}
 

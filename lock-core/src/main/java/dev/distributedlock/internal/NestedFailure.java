@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.internal;
 
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -23,10 +24,16 @@ import java.util.stream.Stream;
  */
 public final class NestedFailure extends Exception {
 
+	/** What a response says if a failure {@linkplain #followsWork follows work}. */
+	public static final String ABORTED = "The request was aborted after its work had begun: check the outcome before "
+			+ "trying again.";
+
 	private static final long serialVersionUID = 1L;
 
-	/** Creates a marker without a stack trace. */
-	public NestedFailure() {
+	/** Whether the outermost call that it has left so far was rolled back. */
+	private volatile boolean rolledBack;
+
+	private NestedFailure() {
 		super("Not retryable: the enclosing locked call had already begun", /* cause= */ null,
 				/* enableSuppression= */ false, /* writableStackTrace= */ false);
 	}
@@ -37,7 +44,42 @@ public final class NestedFailure extends Exception {
 	 * @return whether it has left the body of a locked call
 	 */
 	public static boolean marks(Throwable failure) {
-		return Stream.of(failure.getSuppressed()).anyMatch(NestedFailure.class::isInstance);
+		return of(failure).isPresent();
+	}
+
+	/**
+	 * Marks an exception that leaves the body of a call.
+	 * @param failure the exception
+	 */
+	public static void mark(Throwable failure) {
+		of(failure).ifPresentOrElse((marker) -> marker.rolledBack = false,
+				() -> failure.addSuppressed(new NestedFailure()));
+	}
+
+	/**
+	 * Records that the transaction of the call that an exception has just left was rolled
+	 * back.
+	 * @param failure the exception; nothing changes unless it is marked
+	 */
+	public static void rolledBack(Throwable failure) {
+		of(failure).ifPresent((marker) -> marker.rolledBack = true);
+	}
+
+	/**
+	 * Returns whether the work of an enclosing call may have taken effect, so that a
+	 * response must not say that the request was not processed.
+	 * @param failure the exception
+	 * @return {@code false} if it is not marked, or the work was rolled back
+	 */
+	public static boolean followsWork(Throwable failure) {
+		return of(failure).filter((marker) -> !marker.rolledBack).isPresent();
+	}
+
+	private static Optional<NestedFailure> of(Throwable failure) {
+		return Stream.of(failure.getSuppressed())
+			.filter(NestedFailure.class::isInstance)
+			.map(NestedFailure.class::cast)
+			.findAny();
 	}
 
 }

@@ -161,11 +161,6 @@ final class LeadershipLease implements LockLease, LeaseHooks {
 	}
 
 	@Override
-	public Runnable retain() {
-		return LeaseHooks.of(this.lock).retain();
-	}
-
-	@Override
 	public void staleWrite(StaleTokenException rejection) {
 		LeaseHooks.of(this.lock).staleWrite(rejection);
 	}

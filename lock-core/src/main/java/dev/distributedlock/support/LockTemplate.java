@@ -112,6 +112,10 @@ public final class LockTemplate implements LockOperations {
 		catch (DistributedLockException ex) {
 			throw LockLosses.outOfBody(ex);
 		}
+		catch (Exception ex) {
+			LockLosses.markWrapped(ex);
+			throw ex;
+		}
 	}
 
 	/** The code must not start under a lock that is already lost. */
@@ -139,7 +143,7 @@ public final class LockTemplate implements LockOperations {
 
 	private LeaseGroup join(LeaseGroup held) {
 		try {
-			held.all().forEach(CallContext::section);
+			held.all().forEach(CallContext::beginBlockingCall);
 			return held.endingWith(this.transactions.join(held.all()));
 		}
 		// Nothing else would release them.

@@ -29,7 +29,6 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.internal.call.LeaseHooks;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.support.LockTemplate;
 import org.junit.jupiter.api.AfterEach;
@@ -91,14 +90,13 @@ class CallScopeTests {
 	@Test
 	void lockIsHeldForWorkThatOutlivesItsLease() {
 		LockLease lease = this.registry.acquire(ORDER);
-		Runnable end = LeaseHooks.of(lease).retain();
+		LockLease work = this.registry.acquire(ORDER).detach();
 		lease.close();
 		this.time.advance(Duration.ofMinutes(5));
 		assertThat(this.registry.tryAcquire(ORDER)).as("the thread no longer holds it").isEmpty();
 		assertThat(this.elsewhere.tryAcquire(ORDER)).isEmpty();
-		end.run();
+		work.close();
 		try (LockLease next = this.elsewhere.acquire(ORDER)) {
-			LeaseHooks.of(lease).retain().run();
 			assertThat(next.isValid()).isTrue();
 		}
 	}

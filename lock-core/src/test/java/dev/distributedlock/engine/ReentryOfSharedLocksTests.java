@@ -60,7 +60,7 @@ class ReentryOfSharedLocksTests {
 	@Test
 	void lostSharedLockIsReportedAsLostToACallerThatWantsToWrite() {
 		LockLease reader = this.registry.acquire(WRITE.shared());
-		CallContext.section(reader);
+		CallContext.beginBlockingCall(reader);
 		this.time.advance(Duration.ofSeconds(31));
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> this.registry.acquire(WRITE));
 		try (LockContext.Scope passed = LockContext.attach(reader)) {

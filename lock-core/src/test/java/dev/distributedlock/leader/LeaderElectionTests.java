@@ -40,7 +40,7 @@ import dev.distributedlock.LockSettings;
 import dev.distributedlock.UndeclaredFailure;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.internal.call.CallContext;
-import dev.distributedlock.internal.call.LeaseHooks;
+import dev.distributedlock.internal.call.Requester;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;
@@ -196,7 +196,7 @@ class LeaderElectionTests {
 	void threadOfTheLeaderHasTheTermAsItsToken() {
 		LeaderElection first = leader();
 		try (LockContext.Scope scope = first.attach().orElseThrow()) {
-			assertThat(CallContext.isSection(scope)).isFalse();
+			assertThat(CallContext.isBlockingCall(scope)).isFalse();
 			assertThat(LockContext.current().token()).isEqualTo(first.term().orElseThrow());
 		}
 		assertThat(LockContext.find()).isEmpty();
@@ -210,7 +210,8 @@ class LeaderElectionTests {
 		try (LockContext.Scope scope = first.attach().orElseThrow()) {
 			LockLease lease = LockContext.current();
 			lease.ensureValid();
-			assertThat(CallContext.inSection(lease)).isTrue();
+			assertThat(CallContext.access(lease.key(), Requester.BLOCKING).usable()).isNotEmpty()
+				.allMatch((usable) -> usable.state().failsReentryIfLost());
 			first.close();
 			assertThatExceptionOfType(LockLostException.class).isThrownBy(lease::ensureValid)
 				.withMessageContaining("no longer leads 'feed'");
@@ -238,15 +239,15 @@ class LeaderElectionTests {
 	@Test
 	void nextOneLeadsAfterTheWorkForWhichTheLockIsHeld() {
 		LeaderElection first = leader();
-		Runnable end;
+		LockLease work;
 		try (LockContext.Scope scope = first.attach().orElseThrow()) {
-			end = LeaseHooks.of(LockContext.current()).retain();
+			work = this.registries.get(this.elections.indexOf(first)).acquire(LockRequest.of("feed")).detach();
 		}
 		first.close();
 		assertThat(first.isLeader()).isFalse();
 		assertThat(holder()).isTrue();
 		assertThat(leaders()).isEmpty();
-		end.run();
+		work.close();
 		Awaitility.await("the next leader").until(() -> leaders().size() == 1);
 	}
 

@@ -24,6 +24,7 @@ import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.TooManyWaitersException;
 import dev.distributedlock.autoconfigure.grpc.LockGrpcAutoConfiguration;
+import dev.distributedlock.internal.call.LockLosses;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import org.junit.jupiter.api.Test;
@@ -65,6 +66,13 @@ class LockGrpcAutoConfigurationTests {
 			assertThat(handler.handleException(new LockLostException("lost", null, "orders"))).isNull();
 			assertThat(handler.handleException(new IllegalStateException(new LockBusyException("busy")))).isNull();
 		});
+	}
+
+	@Test
+	void failureWithinALockedMethodDoesNotDenyItsWork() {
+		this.contexts.run((context) -> assertThat(context.getBean(GrpcExceptionHandler.class)
+			.handleException(LockLosses.outOfBody(new LockBusyException("busy")))).hasMessageStartingWith("ABORTED: ")
+			.hasMessageNotContaining("not processed"));
 	}
 
 	@Test

@@ -18,7 +18,7 @@ package dev.distributedlock.reactive;
 import java.util.List;
 
 import dev.distributedlock.LockLease;
-import org.jspecify.annotations.Nullable;
+import dev.distributedlock.internal.reactive.ReactorLeases;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
@@ -33,8 +33,6 @@ import reactor.util.context.ContextView;
  */
 public final class ReactiveLockContext {
 
-	private static final Object LEASES = ReactiveLockContext.class.getName() + ".LEASES";
-
 	private ReactiveLockContext() {
 	}
 
@@ -44,8 +42,7 @@ public final class ReactiveLockContext {
 	 * @return the leases, innermost first; empty if the chain does not run under a lock
 	 */
 	public static List<LockLease> leases(ContextView context) {
-		@Nullable List<LockLease> leases = context.getOrDefault(LEASES, null);
-		return (leases != null) ? leases : List.of();
+		return ReactorLeases.leases(context);
 	}
 
 	/**
@@ -55,7 +52,7 @@ public final class ReactiveLockContext {
 	 * @return the context, in which these leases replace any earlier ones
 	 */
 	public static Context put(Context context, List<LockLease> leases) {
-		return context.put(LEASES, List.copyOf(leases));
+		return ReactorLeases.put(context, leases, /* work= */ null);
 	}
 
 }

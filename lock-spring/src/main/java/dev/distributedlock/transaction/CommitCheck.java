@@ -59,16 +59,8 @@ final class CommitCheck implements TransactionExecutionListener {
 	public void afterBegin(TransactionExecution transaction, @Nullable Throwable beginFailure) {
 		List<LockLease> leases = transaction.isNested() ? List.of() : LockContext.leases();
 		if (!leases.isEmpty()) {
-			this.began.put(transaction, new Began(leases, counted()));
+			this.began.put(transaction, new Began(leases, CallContext.checkedAtCommit()));
 		}
-	}
-
-	/** Returns the leases of this thread whose loss prevents a commit. */
-	static List<LockLease> counted() {
-		return LockContext.leases()
-			.stream()
-			.filter((lease) -> lease.isValid() || CallContext.inSection(lease) || CallContext.isAttached(lease))
-			.toList();
 	}
 
 	@Override

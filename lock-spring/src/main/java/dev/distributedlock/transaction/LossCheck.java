@@ -52,7 +52,7 @@ public final class LossCheck {
 	void check(Collection<LockLease> leases, Collection<LockLease> around, String transaction) {
 		for (LockLease lease : leases) {
 			try {
-				ensureNotLost(lease);
+				LockLosses.ensureNotLost(lease);
 			}
 			catch (LockLostException ex) {
 				String message = "Transaction " + TransactionNames.quoted(transaction)
@@ -62,18 +62,6 @@ public final class LossCheck {
 								+ "An earlier transaction under this lock, or under an enclosing lock, may have been "
 								+ "committed. " + ex.getMessage(), ex, lease.name())
 						: LockLosses.rolledBack(message + ex.getMessage(), ex);
-			}
-		}
-	}
-
-	/** Checks that a lease was not lost. The lease may have been closed. */
-	static void ensureNotLost(LockLease lease) {
-		if (!lease.isValid()) {
-			try {
-				lease.ensureValid();
-			}
-			catch (IllegalStateException ex) {
-				// Closed by its holder: released, not lost.
 			}
 		}
 	}

@@ -17,15 +17,19 @@ package dev.distributedlock.transaction;
 
 import java.lang.reflect.Method;
 
+import dev.distributedlock.interceptor.call.LockedFlows;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
+import dev.distributedlock.interceptor.declaration.ReturnStyle;
 import org.aopalliance.intercept.MethodInterceptor;
 
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.core.Ordered;
 
 /**
- * Observes whether a locked method with {@code REQUIRES_NEW} or {@code NOT_SUPPORTED} has
- * suspended the caller's transaction, which then does not keep its locks.
+ * Runs inside the transaction advice of a locked method. Observes whether a method with
+ * {@code REQUIRES_NEW} or {@code NOT_SUPPORTED} has suspended the caller's transaction,
+ * which then does not keep its locks. Gives a {@code Flow} its leases back, because that
+ * advice collects it in a new coroutine.
  */
 // Has the same order as the transaction advice. Among advisors with equal order, the one
 // defined first runs first, and this one is defined after the transaction advisor.
@@ -47,13 +51,16 @@ public final class OwnTransactionAdvisor extends StaticMethodMatcherPointcutAdvi
 		setClassFilter((type) -> !operations.of(type).isEmpty());
 		setAdvice((MethodInterceptor) (invocation) -> {
 			OwnTransactions.entered(invocation);
-			return invocation.proceed();
+			Object result = invocation.proceed();
+			return (operations.of(invocation).returns() == ReturnStyle.FLOW) ? LockedFlows.rejoin(result) : result;
 		});
 	}
 
 	@Override
 	public boolean matches(Method method, Class<?> targetClass) {
-		return this.operations.find(method, targetClass).isPresent() && this.own.areDeclared(method, targetClass);
+		return this.operations.find(method, targetClass)
+			.filter((locked) -> locked.returns() == ReturnStyle.FLOW || this.own.areDeclared(method, targetClass))
+			.isPresent();
 	}
 
 }

@@ -15,42 +15,67 @@
  */
 package dev.distributedlock.transaction;
 
+import java.lang.ref.WeakReference;
+import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletionStage;
 
+import dev.distributedlock.LockLease;
+import dev.distributedlock.internal.call.LeaseHooks;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.reactive.ReactiveLockContext;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 import org.springframework.core.Ordered;
 import org.springframework.transaction.reactive.TransactionContext;
 import org.springframework.transaction.reactive.TransactionSynchronization;
-import org.springframework.transaction.reactive.TransactionSynchronizationManager;
+import org.springframework.transaction.support.ResourceHolderSupport;
 
 /**
  * Releases the locks that a reactive transaction keeps, when the transaction ends.
  */
+/*-
+ * If a subscriber cancels while this transaction is suspended, Spring rolls back both
+ * transactions at the same time, in one context. It then does not find this synchronization, and
+ * never calls it again. So once it has been suspended, it watches for the two remaining signs of the
+ * end: a resource has been cleared, or nothing refers to the context any more.
+ */
 final class ReactiveKeptLocks implements TransactionSynchronization, Ordered {
+
+	private static final Duration WATCH_PERIOD = Duration.ofSeconds(1);
 
 	private final KeptLocks locks;
 
-	private ReactiveKeptLocks(KeptLocks locks) {
-		this.locks = locks;
-	}
+	private final WeakReference<TransactionContext> reachable;
+
+	private final List<ResourceHolderSupport> resources;
+
+	/** Cancels the next check; {@code null} until the transaction is watched. */
+	private volatile @Nullable Runnable stopWatching;
+
+	private final Runnable ended;
 
 	/**
-	 * Returns the locks that a transaction keeps, and registers their release if
-	 * necessary.
+	 * Creates the synchronization.
+	 * @param ended runs when the transaction has ended
 	 */
-	static KeptLocks of(TransactionContext context, LossCheck losses) {
-		// The manager would copy and sort the synchronizations for each call.
-		for (TransactionSynchronization known : Objects.requireNonNull(context.getSynchronizations())) {
-			if (known instanceof ReactiveKeptLocks kept) {
-				return kept.locks;
-			}
-		}
-		TransactionSynchronizationManager transaction = new TransactionSynchronizationManager(context);
-		KeptLocks locks = new KeptLocks(losses, transaction.getCurrentTransactionName());
-		transaction.registerSynchronization(new ReactiveKeptLocks(locks));
-		return locks;
+	ReactiveKeptLocks(KeptLocks locks, TransactionContext context, Runnable ended) {
+		this.reachable = new WeakReference<>(context);
+		this.resources = context.getResources()
+			.values()
+			.stream()
+			.filter(ResourceHolderSupport.class::isInstance)
+			.map(ResourceHolderSupport.class::cast)
+			.filter(ResourceHolderSupport::isSynchronizedWithTransaction)
+			.toList();
+		this.locks = locks;
+		this.ended = ended;
+	}
+
+	KeptLocks locks() {
+		return this.locks;
 	}
 
 	@Override
@@ -64,7 +89,28 @@ final class ReactiveKeptLocks implements TransactionSynchronization, Ordered {
 		return Mono.fromRunnable(() -> {
 			this.locks.setSuspended(true);
 			this.locks.committedMeanwhile();
+			if (this.stopWatching == null) {
+				watch();
+			}
 		});
+	}
+
+	private void watch() {
+		LockLease any = this.locks.first();
+		this.stopWatching = (any == null || this.locks.isOver()) ? null
+				: LeaseHooks.of(any).schedule(WATCH_PERIOD, () -> {
+					if (hasEnded()) {
+						var ignored = release(STATUS_ROLLED_BACK);
+					}
+					else {
+						watch();
+					}
+				});
+	}
+
+	private boolean hasEnded() {
+		return this.reachable.get() == null || (!this.resources.isEmpty()
+				&& this.resources.stream().noneMatch(ResourceHolderSupport::isSynchronizedWithTransaction));
 	}
 
 	@Override
@@ -80,7 +126,13 @@ final class ReactiveKeptLocks implements TransactionSynchronization, Ordered {
 
 	@Override
 	public Mono<Void> afterCompletion(int status) {
-		return Mono.fromCompletionStage(() -> this.locks.releaseAsync(status == STATUS_ROLLED_BACK));
+		return Mono.fromCompletionStage(() -> release(status));
+	}
+
+	private CompletionStage<Void> release(int status) {
+		this.ended.run();
+		Objects.requireNonNullElse(this.stopWatching, Timeline.NO_TASK).run();
+		return this.locks.releaseAsync(status == STATUS_ROLLED_BACK);
 	}
 
 }

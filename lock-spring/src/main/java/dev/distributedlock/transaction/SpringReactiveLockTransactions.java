@@ -15,8 +15,11 @@
  */
 package dev.distributedlock.transaction;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -26,6 +29,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.interceptor.call.ReactiveLockTransactions;
 import dev.distributedlock.internal.call.CallContext;
 import dev.distributedlock.internal.call.HeldLeases;
+import dev.distributedlock.internal.call.KeptLeases;
 import dev.distributedlock.internal.hook.LockTransactions.Release;
 import dev.distributedlock.reactive.ReactiveLockContext;
 import org.aopalliance.intercept.MethodInvocation;
@@ -48,6 +52,9 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 
 	private final OwnTransactions own = new OwnTransactions();
 
+	/** Transactions that suspend each other have the same context. */
+	private final Map<TransactionContext, TransactionChain> chains = Collections.synchronizedMap(new WeakHashMap<>());
+
 	/**
 	 * Creates an instance.
 	 * @param losses rejects commits under lost locks
@@ -67,21 +74,22 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 	}
 
 	private Mono<Active> beforeAcquire(String call, List<LockRequest> requests, @Nullable MethodInvocation suspending) {
-		return Mono.deferContextual((context) -> TransactionContextManager.currentContext()
-			.filter((transaction) -> transaction.isActualTransactionActive()
-					&& transaction.getSynchronizations() != null)
-			.<Active>map((transaction) -> {
-				KeptLocks kept = ReactiveKeptLocks.of(transaction, this.losses);
-				List<String> locks = notHeld(requests, kept::leases, context);
+		return Mono
+			.deferContextual((context) -> TransactionContextManager.currentContext().<Active>map((transaction) -> {
+				if (!transaction.isActualTransactionActive() || transaction.getSynchronizations() == null) {
+					TransactionChain suspended = this.chains.get(transaction);
+					return (suspended != null) ? suspended : Active.NONE;
+				}
+				TransactionChain chain = this.chains.computeIfAbsent(transaction, (key) -> new TransactionChain());
+				KeptLocks kept = chain.ofCurrentTransaction(transaction, this.losses);
+				List<String> locks = notHeld(requests, chain::of, context);
 				String name = transaction.getCurrentTransactionName();
 				Runnable warning = () -> this.notice.report(call, locks, name);
 				if (suspending == null) {
 					warning.run();
 				}
-				return new KeepingTransaction(transaction, kept, suspending, warning);
-			})
-			.onErrorReturn(NoTransactionException.class, Active.NONE)
-			.defaultIfEmpty(Active.NONE));
+				return new KeepingTransaction(transaction, chain, kept, suspending, warning);
+			}).onErrorReturn(NoTransactionException.class, Active.NONE).defaultIfEmpty(Active.NONE));
 	}
 
 	@Override
@@ -137,6 +145,8 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 
 		private final TransactionContext transaction;
 
+		private final TransactionChain chain;
+
 		private final KeptLocks kept;
 
 		private final @Nullable MethodInvocation suspending;
@@ -146,28 +156,35 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 		/**
 		 * Creates an instance.
 		 * @param transaction the transaction
+		 * @param chain its locks, and those of the transactions that it has suspended
 		 * @param kept its locks, registered before the call acquires its own, because the
 		 * transaction may be canceled in the meantime
 		 * @param suspending the call, if it asks for the transaction to be suspended
 		 * @param warning reports such a call if it takes part in the transaction after
 		 * all
 		 */
-		KeepingTransaction(TransactionContext transaction, KeptLocks kept, @Nullable MethodInvocation suspending,
-				Runnable warning) {
+		KeepingTransaction(TransactionContext transaction, TransactionChain chain, KeptLocks kept,
+				@Nullable MethodInvocation suspending, Runnable warning) {
 			this.transaction = transaction;
+			this.chain = chain;
 			this.kept = kept;
 			this.suspending = suspending;
 			this.warning = warning;
 		}
 
 		@Override
-		public List<LockLease> leases(LockKey key) {
-			return this.kept.leases(key);
+		public KeptLeases kept() {
+			return this.chain;
 		}
 
 		@Override
 		public HeldLeases held() {
-			return this.kept.held();
+			return this.chain.held();
+		}
+
+		@Override
+		public boolean isRunning() {
+			return true;
 		}
 
 		@Override

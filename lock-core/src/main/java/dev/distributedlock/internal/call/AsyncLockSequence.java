@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
+import java.util.function.Function;
 
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockContext;
@@ -51,11 +51,8 @@ final class AsyncLockSequence {
 
 	private final Executor user;
 
-	/** The leases of the caller that can be re-entered, by key. */
-	private final Map<LockKey, List<LockLease>> outer = new HashMap<>();
-
-	/** The signals that the caller is processing, by the key that they withhold. */
-	private final Map<LockKey, Emission> emissions = new HashMap<>();
+	/** What the caller may use instead of a new grant, by key. */
+	private final Map<LockKey, LeaseAccess> access = new HashMap<>();
 
 	/** What the caller holds until this sequence has ended. */
 	private final HeldLeases held;
@@ -75,29 +72,30 @@ final class AsyncLockSequence {
 
 	/**
 	 * Creates a sequence for a call on the current thread.
-	 * @param reentrant selects the leases of the thread that the call may re-enter
+	 * @param access returns what the call may use instead of a new grant
 	 */
-	AsyncLockSequence(LockSequence sequence, Predicate<LockLease> reentrant, HeldLeases held, Executor user) {
+	AsyncLockSequence(LockSequence sequence, Function<LockKey, LeaseAccess> access, Executor user) {
 		this.sequence = sequence;
 		List<LockRequest> requests = sequence.requests();
-		this.batches = (requests.size() > 1) ? sequence.batches(this.outer::containsKey) : LockBatches.NONE;
+		this.batches = (requests.size() > 1) ? sequence.batches(this::mayReenter) : LockBatches.NONE;
 		// Deadlock detection reads them on another thread.
 		this.leases = Collections.synchronizedList(new ArrayList<>(requests.size()));
 		this.acquired = new LeaseGroup(this.leases);
 		this.user = user;
-		this.held = held;
+		this.held = CallContext.heldWhileWaiting();
 		for (LockRequest request : requests) {
-			this.emissions.computeIfAbsent(request.key(), CallContext::withholding);
-			List<LockLease> known = CallContext.leasesOf(request.key());
-			if (!known.isEmpty()) {
-				this.outer.put(request.key(), known.stream()
-					.filter(reentrant)
-					// A lost lease that was acquired manually may have been forgotten.
-					.filter((lease) -> lease.isValid() || CallContext.inSection(lease))
-					.toList());
-			}
+			this.access.put(request.key(), access.apply(request.key()));
 		}
 		this.result = sequence.startResult();
+	}
+
+	private LeaseAccess access(LockKey key) {
+		return this.access.getOrDefault(key, LeaseAccess.NONE);
+	}
+
+	private boolean mayReenter(LockKey key) {
+		LeaseAccess access = access(key);
+		return !access.usable().isEmpty() || !access.transaction().of(key).isEmpty();
 	}
 
 	CompletableFuture<LeaseGroup> start() {
@@ -222,10 +220,9 @@ final class AsyncLockSequence {
 		}
 	}
 
-	/** Attaches the caller's leases to whichever thread runs this step. */
+	/** Requests a lock on behalf of the caller, whichever thread runs this step. */
 	private CompletionStage<LockLease> attempt(LockRequest request, @Nullable Duration left) {
-		try (LockContext.Scope signal = CallContext.emit(this.emissions.get(request.key()));
-				LockContext.Scope scope = CallContext.attachAll(this.outer.getOrDefault(request.key(), List.of()));
+		try (LockContext.Scope caller = CallContext.request(request.key(), access(request.key()));
 				LockContext.Scope wait = CallContext.holdWhileWaiting(held())) {
 			return this.sequence.send(request, (registry) -> (left != null) ? registry.acquireAsync(request, left)
 					: registry.acquireAsync(request));

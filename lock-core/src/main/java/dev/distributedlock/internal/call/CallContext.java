@@ -18,146 +18,129 @@ package dev.distributedlock.internal.call;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockContext.Scope;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
+import dev.distributedlock.internal.call.LeaseAccess.Usable;
 import dev.distributedlock.internal.call.ThreadLeases.Entry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leases that the current thread runs under. {@link LockContext} is the part of this
- * that applications use.
+ * Answers which leases the code on the current thread may use, and is notified when that
+ * changes. Each answer follows from the {@link LeaseState} of the thread's leases.
+ * {@link LockContext} is the part of this that applications use.
  */
 public final class CallContext {
 
 	private static final ThreadLocal<@Nullable HeldLeases> HELD_WHILE_WAITING = new ThreadLocal<>();
 
+	private static final ThreadLocal<@Nullable Request> REQUEST = new ThreadLocal<>();
+
 	private CallContext() {
 	}
 
 	/**
-	 * Returns the innermost lease of the current thread that satisfies a condition.
+	 * Returns the first of the {@link #leases()} that satisfies a condition.
 	 * @param condition the condition
 	 * @return the lease, or {@code null} if there is none
 	 */
 	public static @Nullable LockLease find(Predicate<? super LockLease> condition) {
-		Entry innermost = ThreadLeases.innermost();
-		return (innermost != null) ? innermost.find(condition) : null;
+		ThreadLeases leases = ThreadLeases.find();
+		return (leases != null) ? leases.first((lease, state) -> condition.test(lease)) : null;
 	}
 
 	/**
-	 * Makes a lease the innermost one of the current thread.
-	 * @param lease the lease
-	 * @return a scope that removes the lease when it is closed; any thread may close it
-	 */
-	public static Scope attach(LockLease lease) {
-		return attach(lease, /* acquired= */ false);
-	}
-
-	/**
-	 * Returns the leases of the current thread for one key, in constant time.
-	 * @param key the key
-	 * @return the leases, innermost first
-	 */
-	public static List<LockLease> leasesOf(LockKey key) {
-		List<Entry> entries = ThreadLeases.withKey(key);
-		return entries.isEmpty() ? List.of() : entries.stream().<LockLease>map((entry) -> entry.lease).toList();
-	}
-
-	/**
-	 * Returns the leases that the current thread runs under.
-	 * @return the leases, innermost first
+	 * Returns the leases that the current code runs under.
+	 * @return those of running calls, innermost first, and then those that a transaction
+	 * keeps, latest first
 	 */
 	public static List<LockLease> leases() {
-		Entry innermost = ThreadLeases.innermost();
-		return (innermost != null) ? innermost.leases(Entry::isVisible) : List.of();
+		ThreadLeases leases = ThreadLeases.find();
+		return (leases != null) ? leases.all((lease, state) -> true) : List.of();
 	}
 
 	/**
-	 * Returns the leases that stay held while the current thread blocks, without listing
-	 * them yet. They include those that an emission hides.
-	 * @return the leases, innermost first
+	 * Returns the {@link #leases()} for one key, in constant time.
+	 * @param key the key
+	 * @return the leases
 	 */
-	public static HeldLeases held() {
-		Entry innermost = ThreadLeases.innermost();
-		return (innermost != null) ? () -> innermost.leases((entry) -> true) : HeldLeases.NONE;
+	public static List<LockLease> leasesOf(LockKey key) {
+		List<LockLease> leases = new ArrayList<>(1);
+		for (Usable usable : access(key, Requester.BLOCKING).usable()) {
+			leases.add(usable.lease());
+		}
+		return leases;
 	}
 
 	/**
-	 * Returns whether the current thread has exactly the given leases.
-	 * @param leases the leases, innermost first
-	 * @return {@code true} if it has exactly these leases
+	 * Returns the {@link #leases()} whose loss prevents the commit of a transaction that
+	 * begins now.
+	 * @return the leases
 	 */
-	public static boolean hasExactly(List<LockLease> leases) {
-		return ThreadLeases.mayHave(leases.size()) && leases.equals(leases());
+	public static List<LockLease> checkedAtCommit() {
+		ThreadLeases leases = ThreadLeases.find();
+		return (leases != null) ? leases.all((lease, state) -> state.failsCommitIfLost() || lease.isValid())
+				: List.of();
 	}
 
 	/**
-	 * Returns whether a lease was {@linkplain #attach(LockLease) attached} to the current
-	 * thread, and not only acquired by it.
+	 * Returns what a request may use instead of a new grant.
+	 * @param key the requested key
+	 * @param requester the kind of code that requests it
+	 * @return the leases; for a detached request, those of {@link #request} if there are
+	 * any
+	 */
+	public static LeaseAccess access(LockKey key, Requester requester) {
+		Request request = (requester == Requester.DETACHED) ? REQUEST.get() : null;
+		if (request != null && request.key.equals(key)) {
+			return request.access;
+		}
+		ThreadLeases leases = ThreadLeases.find();
+		return (leases != null) ? leases.access(key, requester) : LeaseAccess.NONE;
+	}
+
+	/**
+	 * Makes the next asynchronous request for a key on behalf of a call, whichever thread
+	 * sends it. The interface of a registry has no parameter for this.
+	 * @param key the key
+	 * @param access what that call may use
+	 * @return a scope that must be closed by the current thread
+	 */
+	public static Scope request(LockKey key, LeaseAccess access) {
+		Request outer = REQUEST.get();
+		Scope scope = () -> REQUEST.set(outer);
+		REQUEST.set(new Request(key, access));
+		return scope;
+	}
+
+	/**
+	 * Returns the asynchronous call to which the current code belongs.
+	 * @return the call, or {@code null} if there is none or the thread does not know it
+	 */
+	public static @Nullable CallWork work() {
+		ThreadLeases leases = ThreadLeases.find();
+		return (leases != null) ? leases.work() : null;
+	}
+
+	/**
+	 * Adds a lease to the current thread.
 	 * @param lease the lease
-	 * @return {@code true} if it was attached
-	 */
-	public static boolean isAttached(LockLease lease) {
-		return entriesOf(lease).anyMatch((entry) -> !entry.acquired);
-	}
-
-	/**
-	 * Makes a lease that the current thread has just acquired its innermost one.
-	 * @param lease the lease
+	 * @param state its state
 	 * @return a scope that removes the lease when it is closed; any thread may close it
 	 */
-	public static Scope acquired(LockLease lease) {
-		return attach(lease, /* acquired= */ true);
-	}
-
-	private static Entry attach(LockLease lease, boolean acquired) {
-		return ThreadLeases.add(Objects.requireNonNull(lease, "'lease' must not be null"), acquired);
-	}
-
-	private static Stream<Entry> entriesOf(LockLease lease) {
-		return ThreadLeases.withKey(lease.key()).stream().filter((entry) -> entry.lease == lease);
+	public static Scope add(LockLease lease, LeaseState state) {
+		Objects.requireNonNull(lease, "'lease' must not be null");
+		return ThreadLeases.current().add(lease, state);
 	}
 
 	/**
-	 * Ends all scopes of a lease on the current thread.
-	 * @param lease the lease
-	 */
-	public static void detach(LockLease lease) {
-		ThreadLeases.allWithKey(lease.key()).stream().filter((entry) -> entry.lease == lease).forEach(Entry::close);
-	}
-
-	/**
-	 * Hides the current thread's leases for the keys that a stream withholds from its
-	 * caller. Leases that are added within the scope are not hidden.
-	 * @param emission the signal that the caller is about to process, or {@code null} to
-	 * hide nothing
-	 * @return a scope that must be closed once, by the current thread
-	 */
-	public static Scope emit(@Nullable Emission emission) {
-		return (emission != null) ? ThreadLeases.mask(emission) : () -> {
-		};
-	}
-
-	/**
-	 * Returns the signal that the current thread is processing, if its stream withholds a
-	 * key.
-	 * @param key the key
-	 * @return the emission, or {@code null} if there is none
-	 */
-	public static @Nullable Emission withholding(LockKey key) {
-		return ThreadLeases.withholding(key);
-	}
-
-	/**
-	 * Attaches leases to the current thread, each marked as belonging to a
-	 * {@linkplain #section(LockLease) section}. Asynchronous acquisitions re-enter them.
+	 * Adds leases to the current thread for a part of an {@link LeaseState#ASYNC_CALL}.
 	 * @param leases the leases, innermost first
-	 * @return a scope that ends all of them
+	 * @return a scope that removes all of them; any thread may close it
 	 */
 	public static Scope attachAll(List<LockLease> leases) {
 		List<Scope> scopes = new ArrayList<>(leases.size());
@@ -171,8 +154,7 @@ public final class CallContext {
 		boolean attached = false;
 		try {
 			for (int i = leases.size() - 1; i >= 0; i--) {
-				scopes.add(attach(leases.get(i)));
-				section(leases.get(i));
+				scopes.add(add(leases.get(i), LeaseState.ASYNC_CALL));
 			}
 			attached = true;
 			return all;
@@ -186,26 +168,101 @@ public final class CallContext {
 	}
 
 	/**
-	 * Attaches the leases of a coroutine while it runs on the current thread. They also
-	 * count as {@linkplain #holdWhileWaiting(List) held while it waits}.
-	 * @param leases the leases, innermost first
-	 * @return a scope that also ends the attachments of these leases within it
+	 * Records that a lease that the current thread has acquired belongs to a
+	 * {@link LeaseState#BLOCKING_CALL}.
+	 * @param lease the lease
 	 */
-	// The operator flowOn updates the thread's context again, and does not restore it
-	// when the coroutine suspends (kotlinx.coroutines 1.11). The next task of the thread
-	// would hold the locks.
-	public static Scope runCoroutine(List<LockLease> leases) {
-		if (leases.isEmpty() || hasExactly(leases)) {
-			return holdWhileWaiting(leases);
+	public static void beginBlockingCall(LockLease lease) {
+		for (Entry entry : entriesOf(lease)) {
+			if (entry.state == LeaseState.ACQUIRED) {
+				entry.state = LeaseState.BLOCKING_CALL;
+			}
 		}
-		Scope attached = attachAll(leases);
-		Entry innermost = Objects.requireNonNull(ThreadLeases.innermost());
-		Scope wait = holdWhileWaiting(leases);
-		return () -> {
-			wait.close();
-			innermost.closeInner(leases);
-			attached.close();
-		};
+	}
+
+	/**
+	 * Returns whether a scope is that of a {@link LeaseState#BLOCKING_CALL}. May be
+	 * called by any thread.
+	 * @param scope a scope that {@link #add} has returned
+	 * @return {@code true} if a blocking call has begun under it
+	 */
+	public static boolean isBlockingCall(Scope scope) {
+		return scope instanceof Entry entry && entry.state == LeaseState.BLOCKING_CALL;
+	}
+
+	/**
+	 * Removes a lease from the current thread, except that a transaction may still keep
+	 * it.
+	 * @param lease the lease
+	 */
+	public static void leave(LockLease lease) {
+		for (Entry entry : entriesOf(lease)) {
+			if (entry.state != LeaseState.KEPT) {
+				entry.close();
+			}
+		}
+	}
+
+	/**
+	 * Removes a lease from the current thread, in all of its states.
+	 * @param lease the lease
+	 */
+	public static void detach(LockLease lease) {
+		entriesOf(lease).forEach(Entry::close);
+	}
+
+	private static List<Entry> entriesOf(LockLease lease) {
+		ThreadLeases leases = ThreadLeases.find();
+		if (leases == null) {
+			return List.of();
+		}
+		List<Entry> entries = leases.withKey(lease.key());
+		entries.removeIf((entry) -> entry.lease != lease);
+		return entries;
+	}
+
+	/**
+	 * Runs code of a locked publisher on the current thread.
+	 * @param work the call
+	 * @return a scope that must be closed by the current thread
+	 */
+	public static Scope runPublisher(CallWork work) {
+		return ThreadLeases.current().open(new Frame.Publisher(work), work.leases(), LeaseState.ASYNC_CALL);
+	}
+
+	/**
+	 * Runs the caller's code for a signal of a locked stream on the current thread.
+	 * @param stream the stream, whose leases are hidden
+	 * @param caller the call that has subscribed to it, if there is one
+	 * @return a scope that must be closed by the current thread
+	 */
+	public static Scope emit(Emission stream, @Nullable CallWork caller) {
+		return ThreadLeases.current().open(new Frame.Signal(stream, caller), List.of(), LeaseState.ASYNC_CALL);
+	}
+
+	/**
+	 * Runs a coroutine on the current thread. Its leases also count as
+	 * {@linkplain #holdWhileWaiting(List) held while it waits}.
+	 * @param leases the leases in its context, innermost first
+	 * @param work the innermost call in its context, if there is one
+	 * @param unconfined whether it runs on any thread that resumes it
+	 * @param unconfinedLoop whether the current thread is running unconfined coroutines
+	 * @return a scope that must be closed by the current thread
+	 */
+	public static Scope runCoroutine(List<LockLease> leases, @Nullable CallWork work, boolean unconfined,
+			BooleanSupplier unconfinedLoop) {
+		return ThreadLeases.current()
+			.open(new Frame.Coroutine(leases, work, unconfined, unconfinedLoop), leases, LeaseState.COROUTINE);
+	}
+
+	/**
+	 * Returns the leases that stay held while the current thread blocks, without listing
+	 * them yet. They include hidden ones.
+	 * @return the leases
+	 */
+	public static HeldLeases held() {
+		ThreadLeases leases = ThreadLeases.find();
+		return (leases != null) ? leases.held() : HeldLeases.NONE;
 	}
 
 	/**
@@ -233,59 +290,20 @@ public final class CallContext {
 	}
 
 	/**
-	 * Returns what {@link #holdWhileWaiting(List)} has specified for the current thread.
+	 * Returns what {@link #holdWhileWaiting(List)} has specified for the current thread,
+	 * or else the leases of the coroutine that it runs.
 	 * @return the leases
 	 */
 	public static HeldLeases heldWhileWaiting() {
-		return Objects.requireNonNullElse(HELD_WHILE_WAITING.get(), HeldLeases.NONE);
-	}
-
-	/**
-	 * Marks a lease of the current thread as belonging to a section: a call that runs
-	 * code under the lock and closes the lease itself afterwards. Code that acquires a
-	 * lock manually may have forgotten a lost lease; a section never does.
-	 * @param lease the lease
-	 */
-	public static void section(LockLease lease) {
-		Entry innermost = ThreadLeases.innermost();
-		if (innermost != null && innermost.lease == lease) {
-			innermost.section = true;
+		HeldLeases specified = HELD_WHILE_WAITING.get();
+		if (specified != null) {
+			return specified;
 		}
-		else {
-			entriesOf(lease).findFirst().ifPresent((entry) -> entry.section = true);
-		}
+		ThreadLeases leases = ThreadLeases.find();
+		return (leases != null) ? HeldLeases.of(leases.ofCoroutine()) : HeldLeases.NONE;
 	}
 
-	/**
-	 * Returns whether the current thread runs under a lease that belongs to a
-	 * {@linkplain #section(LockLease) section}.
-	 * @param lease the lease
-	 * @return {@code true} if the lease belongs to a section
-	 */
-	public static boolean inSection(LockLease lease) {
-		return anyInSection(lease.key(), List.of(lease));
-	}
-
-	/**
-	 * Does the same as {@link #inSection(LockLease)} for the nested leases of one key,
-	 * with a single lookup.
-	 * @param key the key
-	 * @param leases the leases
-	 * @return {@code true} if any of the leases belongs to a section
-	 */
-	public static boolean anyInSection(LockKey key, List<? extends LockLease> leases) {
-		// The same lease may have been attached again, without a section.
-		return ThreadLeases.withKey(key).stream().anyMatch((entry) -> entry.section && leases.contains(entry.lease));
-	}
-
-	/**
-	 * Returns whether the lease of a scope belongs to a {@linkplain #section(LockLease)
-	 * section}. May be called by any thread.
-	 * @param scope the scope
-	 * @return {@code true} if the lease belongs to a section
-	 */
-	public static boolean isSection(Scope scope) {
-		return scope instanceof Entry entry && entry.section;
+	private record Request(LockKey key, LeaseAccess access) {
 	}
 
 }

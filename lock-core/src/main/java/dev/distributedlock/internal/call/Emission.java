@@ -20,10 +20,10 @@ import dev.distributedlock.LockLease;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One signal that a locked stream passes to its caller. The caller's code may run on a
+ * A locked stream, as seen by the code that processes its signals. That code may run on a
  * thread of the stream's work, but it does not share the stream's locks.
  *
- * @see CallContext#emit(Emission)
+ * @see CallContext#emit(Emission, CallWork)
  */
 public interface Emission {
 
@@ -35,10 +35,9 @@ public interface Emission {
 	@Nullable LockLease withheld(LockKey key);
 
 	/**
-	 * Returns whether the stream is waiting for its caller, which is still processing
-	 * this element or has stopped requesting further ones. May be called by any thread.
-	 * @return {@code false} if the stream can continue, has ended or is canceled
+	 * Returns whether the stream is still running. May be called by any thread.
+	 * @return {@code false} if it has ended or is canceled
 	 */
-	boolean isStalled();
+	boolean isRunning();
 
 }

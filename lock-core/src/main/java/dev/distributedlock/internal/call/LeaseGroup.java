@@ -235,11 +235,7 @@ public final class LeaseGroup implements LockLeases {
 
 	private static CompletionStage<Void> addingTo(Throwable cause, CompletionStage<Void> end) {
 		return end.exceptionally((failure) -> {
-			// The caller cannot do anything about a further failure, such as a lost lock.
-			Throwable further = Futures.unwrapCompletion(failure);
-			if (further != cause) {
-				cause.addSuppressed(further);
-			}
+			LockLosses.addTo(cause, Futures.unwrapCompletion(failure));
 			return null;
 		});
 	}

@@ -15,9 +15,11 @@
  */
 package dev.distributedlock.internal.call;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
@@ -77,14 +79,30 @@ public interface LeaseHooks {
 	}
 
 	/**
-	 * Retains the lock for work that may outlive the lease, such as a commit whose caller
-	 * has stopped waiting. Has no effect once the lock is released.
-	 * @return a task that must run when the work has ended; the lock is released when the
-	 * lease is closed as well
+	 * Records that the call of this lease has ended, and that a transaction postpones its
+	 * release. The next call of that transaction may then have the lock.
 	 */
-	default Runnable retain() {
-		return () -> {
-		};
+	default void keep() {
+	}
+
+	/**
+	 * Returns whether this lease is open only because a transaction keeps it.
+	 * @return {@code true} from {@link #keep()} until it is closed
+	 */
+	default boolean isKept() {
+		return false;
+	}
+
+	/**
+	 * Runs a task by the clock of the lease's registry, on a thread that may block.
+	 * @param delay the delay, which may be zero
+	 * @param task the task
+	 * @return an action that cancels the task if its delay has not passed
+	 */
+	default Runnable schedule(Duration delay, Runnable task) {
+		CompletableFuture<Boolean> due = new CompletableFuture<>();
+		var ignored = due.completeOnTimeout(true, delay.toNanos(), TimeUnit.NANOSECONDS).thenRunAsync(task);
+		return () -> due.cancel(false);
 	}
 
 	/**

@@ -15,7 +15,13 @@
  */
 package dev.distributedlock.internal.call;
 
+import java.lang.reflect.UndeclaredThrowableException;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+
 import dev.distributedlock.DistributedLockException;
+import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.internal.NestedFailure;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * Creates the {@link LockLostException} for each point at which a call can lose its lock.
  */
 public final class LockLosses {
+
+	private static final Set<Class<?>> WRAPPERS = Set.of(CompletionException.class, ExecutionException.class,
+			UndeclaredThrowableException.class);
 
 	private LockLosses() {
 	}
@@ -53,6 +62,34 @@ public final class LockLosses {
 	}
 
 	/**
+	 * Checks that a lease was not lost. Its holder may have closed it.
+	 * @param lease the lease
+	 * @throws LockLostException if it was lost
+	 */
+	public static void ensureNotLost(LockLease lease) {
+		if (!lease.isValid()) {
+			try {
+				lease.ensureValid();
+			}
+			catch (IllegalStateException ex) {
+				// Closed by its holder: released, not lost.
+			}
+		}
+	}
+
+	/**
+	 * Adds a failure of the release to that of the call, because the caller cannot do
+	 * anything about it.
+	 * @param failure the failure of the call
+	 * @param further the failure of the release, such as a lost lock
+	 */
+	public static void addTo(Throwable failure, Throwable further) {
+		if (further != failure) {
+			failure.addSuppressed(further);
+		}
+	}
+
+	/**
 	 * Converts an exception that the body of a call has thrown to the exception of that
 	 * call. Even if it comes from a nested call whose body did not run, the outer body
 	 * may have had effects before that.
@@ -60,8 +97,8 @@ public final class LockLosses {
 	 * @return the same exception, or a new one that has it as its cause
 	 */
 	public static DistributedLockException outOfBody(DistributedLockException failure) {
-		if (failure.isRetryable()) {
-			failure.addSuppressed(new NestedFailure());
+		if (!(failure instanceof LockLostException loss && loss.workMayHaveTakenEffect())) {
+			NestedFailure.mark(failure);
 		}
 		// A rollback always has a cause, and has considered earlier transactions itself.
 		if (!(failure instanceof LockLostException lost) || lost.workMayHaveTakenEffect() || lost.getCause() != null) {
@@ -74,12 +111,41 @@ public final class LockLosses {
 
 	/**
 	 * Converts any failure of a body as {@link #outOfBody(DistributedLockException)}
-	 * does.
+	 * does. A lock exception that a future has wrapped is only marked.
 	 * @param failure the failure of the body
 	 * @return the failure of the call
 	 */
 	public static Throwable outOfBody(Throwable failure) {
-		return (failure instanceof DistributedLockException lock) ? outOfBody(lock) : failure;
+		if (failure instanceof DistributedLockException lock) {
+			return outOfBody(lock);
+		}
+		markWrapped(failure);
+		return failure;
+	}
+
+	/**
+	 * Marks the lock exception that a failure of a body wraps, if there is one.
+	 * @param failure the failure of the body
+	 */
+	public static void markWrapped(Throwable failure) {
+		DistributedLockException wrapped = unwrap(failure);
+		if (wrapped != null) {
+			NestedFailure.mark(wrapped);
+		}
+	}
+
+	/**
+	 * Returns the lock exception that a failure is, or that it wraps if all wrappers are
+	 * those of futures and proxies.
+	 * @param failure any failure
+	 * @return the exception, or {@code null} if there is none
+	 */
+	public static @Nullable DistributedLockException unwrap(Throwable failure) {
+		Throwable inner = failure;
+		while (inner != null && WRAPPERS.contains(inner.getClass())) {
+			inner = inner.getCause();
+		}
+		return (inner instanceof DistributedLockException lock) ? lock : null;
 	}
 
 }

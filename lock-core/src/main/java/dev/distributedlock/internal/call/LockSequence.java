@@ -276,8 +276,8 @@ public final class LockSequence {
 	// The same future must be returned, because canceling it ends the wait.
 	@SuppressWarnings("unchecked")
 	public CompletableFuture<LockLeases> acquireAsync() {
-		CompletableFuture<? extends LockLeases> result = new AsyncLockSequence(this, CallContext::isAttached,
-				CallContext.heldWhileWaiting(), Runnable::run)
+		CompletableFuture<? extends LockLeases> result = new AsyncLockSequence(this,
+				(key) -> CallContext.access(key, Requester.DETACHED), Runnable::run)
 			.start();
 		return (CompletableFuture<LockLeases>) result;
 	}
@@ -292,7 +292,18 @@ public final class LockSequence {
 	 * and releases the locks that were already granted
 	 */
 	public CompletableFuture<LeaseGroup> acquireForCall(Executor user) {
-		return new AsyncLockSequence(this, (lease) -> true, CallContext.heldWhileWaiting(), user).start();
+		return acquireForCall((key) -> CallContext.access(key, Requester.ASYNC_METHOD), user);
+	}
+
+	/**
+	 * Does the same as {@link #acquireForCall(Executor)} for a call that may use other
+	 * leases than those of the current thread.
+	 * @param access returns what the call may use; called on the current thread
+	 * @param user completes the future
+	 * @return the future
+	 */
+	public CompletableFuture<LeaseGroup> acquireForCall(Function<LockKey, LeaseAccess> access, Executor user) {
+		return new AsyncLockSequence(this, access, user).start();
 	}
 
 	/**

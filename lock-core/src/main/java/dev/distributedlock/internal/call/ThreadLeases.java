@@ -16,58 +16,66 @@
 package dev.distributedlock.internal.call;
 
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
+import dev.distributedlock.internal.call.LeaseAccess.OwnHolder;
+import dev.distributedlock.internal.call.LeaseAccess.Relation;
+import dev.distributedlock.internal.call.LeaseAccess.Usable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
 /**
- * The leases of one thread, innermost first. Adding a lease, removing any of them and
- * finding those of a key take constant time, because a transaction may keep thousands.
+ * The leases of one thread. Decides which of them the code that it runs now may use.
  */
 /*-
- * Only the thread itself adds entries, but any thread may close one. Changes are made under
- * the monitor. Readers follow the links without it: a closed entry keeps its link to the outer
- * ones, so a reader that has reached it still finds all that are open.
+ * Each entry has the state with which it was added, unless it is HIDDEN (see stateOf). Hidden
+ * entries stay linked, because their work continues afterwards, and because a deadlock can
+ * involve them. There are two ways in which a thread comes to run code of another caller:
  *
- * The index is dropped during each change. If the change fails for lack of memory or stack
- * space, the next search rebuilds the index instead of trusting a partial update.
+ * The library passes control to it, and opens a Frame there.
  *
- * While the thread passes a signal of a locked stream to its caller, a mask hides the earlier
- * entries for the keys of that stream. They stay linked, because the stream's work continues
- * afterwards, and because a deadlock can involve them.
+ * A coroutine resumes an unconfined one, as by unlocking a Mutex. If that one has no lock, the
+ * library is not called. But unconfined coroutines always run in an event loop of their thread,
+ * and those that are resumed within the loop wait for their turn. So a coroutine that was entered
+ * within the loop is never interrupted by another. If it was entered outside and the loop is
+ * running now, it is no longer the one that runs.
+ *
+ * Only the thread itself uses frames and adds entries. Any thread may close an entry.
  */
 final class ThreadLeases {
-
-	/** Up to this number of leases, following the links is cheaper than an index. */
-	private static final int FEW = 8;
 
 	// Set to null when a thread has no leases, which is faster than removing the value
 	// after each lock.
 	private static final ThreadLocal<@Nullable ThreadLeases> CURRENT = new ThreadLocal<>();
 
-	private volatile @Nullable Entry innermost;
+	private final LeaseChain<Entry> running = new LeaseChain<>();
 
-	private volatile int size;
+	/** Separate, so that thousands of them do not lie before the current lease. */
+	private final LeaseChain<Entry> kept = new LeaseChain<>();
 
-	/** The entries of each key, outermost first. Guarded by the monitor. */
-	private @Nullable Map<LockKey, List<Entry>> index;
+	private @Nullable OpenFrame frame;
 
-	/** The innermost mask. Only the thread itself uses it. */
-	private @Nullable Mask mask;
+	/** The number of frames that were opened. */
+	private long frames;
 
 	private ThreadLeases() {
 	}
 
-	private static ThreadLeases current() {
+	/** Returns the leases of the current thread, or {@code null} if it has none. */
+	static @Nullable ThreadLeases find() {
+		return CURRENT.get();
+	}
+
+	/** Returns the leases of the current thread, in order to add an entry or a frame. */
+	static ThreadLeases current() {
 		ThreadLeases leases = CURRENT.get();
 		if (leases == null) {
 			leases = new ThreadLeases();
@@ -76,252 +84,309 @@ final class ThreadLeases {
 		return leases;
 	}
 
-	/** Makes a lease the innermost one of the current thread. */
-	static Entry add(LockLease lease, boolean acquired) {
-		ThreadLeases leases = current();
-		Entry entry = new Entry(leases, lease, acquired);
-		// May fail for lack of memory or stack space, and nothing would end the scope.
-		entry.show();
-		leases.link(entry);
-		return entry;
+	/** Returns the state of an entry for the code that runs now. */
+	private LeaseState stateOf(Entry entry, boolean inLoop) {
+		if (entry.removed || (inLoop && !entry.addedInLoop)) {
+			return LeaseState.HIDDEN;
+		}
+		for (OpenFrame open = this.frame; open != null && open.number > entry.earlierFrames; open = open.outer) {
+			if (open.frame.hides(entry.lease, entry.state)) {
+				return LeaseState.HIDDEN;
+			}
+		}
+		return entry.state;
 	}
 
-	/**
-	 * Hides the entries that an emission withholds, until this thread closes the scope.
-	 */
-	static LockContext.Scope mask(Emission emission) {
-		ThreadLeases leases = current();
-		Mask outer = leases.mask;
-		LockContext.Scope scope = () -> leases.replaceMask(outer);
-		leases.replaceMask(new Mask(emission, outer));
-		return scope;
+	/** Returns whether an event loop runs on top of a coroutine. */
+	private boolean isInLoop() {
+		OpenFrame host = (this.frame != null) ? this.frame.loopHost : null;
+		return host != null && host.loopIsRunning();
 	}
 
-	/** Returns the innermost emission of the current thread that withholds a key. */
-	static @Nullable Emission withholding(LockKey key) {
-		ThreadLeases leases = CURRENT.get();
-		return (leases != null) ? leases.withholding(key, /* after= */ null) : null;
+	/** Returns the first usable lease that satisfies a condition, kept ones last. */
+	@Nullable LockLease first(BiPredicate<LockLease, LeaseState> condition) {
+		Entry entry = firstEntry(condition);
+		return (entry != null) ? entry.lease : null;
 	}
 
-	private @Nullable Emission withholding(LockKey key, @Nullable Mask after) {
-		for (Mask next = this.mask; next != null && next != after; next = next.outer) {
-			if (next.emission.withheld(key) != null) {
-				return next.emission;
+	private @Nullable Entry firstEntry(BiPredicate<LockLease, LeaseState> condition) {
+		boolean inLoop = isInLoop();
+		Entry entry = firstEntry(this.running, condition, inLoop);
+		return (entry != null) ? entry : firstEntry(this.kept, condition, inLoop);
+	}
+
+	private @Nullable Entry firstEntry(LeaseChain<Entry> chain, BiPredicate<LockLease, LeaseState> condition,
+			boolean inLoop) {
+		for (Entry entry = chain.innermost(); entry != null; entry = entry.outer) {
+			LeaseState state = stateOf(entry, inLoop);
+			if (state != LeaseState.HIDDEN && condition.test(entry.lease, state)) {
+				return entry;
 			}
 		}
 		return null;
 	}
 
-	private void replaceMask(@Nullable Mask mask) {
-		this.mask = mask;
-		Entry entry = this.innermost;
-		changed((entry != null) ? entry.mdc : Map.of());
+	/** Returns all such leases in the same order, each of them once. */
+	List<LockLease> all(BiPredicate<LockLease, LeaseState> condition) {
+		Set<LockLease> all = new LinkedHashSet<>();
+		first((lease, state) -> {
+			if (condition.test(lease, state)) {
+				all.add(lease);
+			}
+			return false;
+		});
+		return List.copyOf(all);
 	}
 
-	/** Updates the thread's state after its visible entries have changed. */
+	/** Returns all leases, including hidden ones, without listing them yet. */
+	HeldLeases held() {
+		return held(this.running.innermost()).and(held(this.kept.innermost()));
+	}
+
+	private static HeldLeases held(@Nullable Entry innermost) {
+		if (innermost == null) {
+			return HeldLeases.NONE;
+		}
+		return () -> {
+			List<LockLease> all = new ArrayList<>();
+			for (Entry entry = innermost; entry != null; entry = entry.outer) {
+				if (!entry.removed) {
+					all.add(entry.lease);
+				}
+			}
+			return all;
+		};
+	}
+
+	/** Returns the entries for a key, including hidden ones, kept ones last. */
+	List<Entry> withKey(LockKey key) {
+		List<Entry> entries = this.running.withKey(key);
+		if (this.kept.innermost() != null) {
+			entries.addAll(this.kept.withKey(key));
+		}
+		return entries;
+	}
+
+	LeaseAccess access(LockKey key, Requester requester) {
+		List<Entry> entries = withKey(key);
+		if (entries.isEmpty() && this.frame == null) {
+			return LeaseAccess.NONE;
+		}
+		boolean inLoop = isInLoop();
+		List<Usable> usable = new ArrayList<>(entries.size());
+		OwnHolder own = ownStream(key);
+		for (Entry entry : entries) {
+			LeaseState state = stateOf(entry, inLoop);
+			if (requester.mayUse(state)) {
+				usable.add(new Usable(entry.lease, state));
+			}
+			else if (state == LeaseState.BLOCKING_CALL) {
+				// A lease that this call has attached again is not a forgotten one.
+				usable.replaceAll((known) -> (known.lease().token() == entry.lease.token())
+						? new Usable(known.lease(), state) : known);
+			}
+			else if (own == null && state == LeaseState.HIDDEN) {
+				own = ownHolder(entry, requester, inLoop);
+			}
+		}
+		return new LeaseAccess(usable, KeptLeases.NONE, own);
+	}
+
+	private @Nullable OwnHolder ownStream(LockKey key) {
+		for (OpenFrame open = this.frame; open != null; open = open.outer) {
+			if (open.frame instanceof Frame.Signal signal) {
+				LockLease lease = signal.stream().withheld(key);
+				if (lease != null) {
+					Emission stream = signal.stream();
+					// The rest of its minimum hold time is an ordinary wait.
+					boolean running = stream.isRunning();
+					return new OwnHolder(lease, Relation.STREAM, () -> running && stream.isRunning());
+				}
+			}
+		}
+		return null;
+	}
+
+	/** Returns the holder of an entry that a coroutine hides, if it waits for that. */
+	private @Nullable OwnHolder ownHolder(Entry hidden, Requester requester, boolean inLoop) {
+		OpenFrame innermost = this.frame;
+		if (innermost == null) {
+			return null;
+		}
+		BooleanSupplier onTheStack = () -> !hidden.removed;
+		if (innermost.isCurrent(inLoop) && innermost.frame instanceof Frame.Coroutine coroutine
+				&& !coroutine.unconfined()) {
+			return new OwnHolder(hidden.lease, Relation.RUN_BLOCKING, onTheStack);
+		}
+		boolean mayHaveEnded = innermost.loopHost != null && innermost.loopHost.continuedInLoop;
+		return (requester == Requester.BLOCKING && !mayHaveEnded)
+				? new OwnHolder(hidden.lease, Relation.RESUMED, onTheStack) : null;
+	}
+
+	/** Returns the asynchronous call whose code runs now, if it is known. */
+	@Nullable CallWork work() {
+		OpenFrame innermost = this.frame;
+		return (innermost != null && innermost.isCurrent(isInLoop())) ? innermost.frame.work() : null;
+	}
+
+	/** Returns the leases of the coroutine whose code runs now, if it has any. */
+	List<LockLease> ofCoroutine() {
+		boolean inLoop = isInLoop();
+		for (OpenFrame open = this.frame; open != null && open.isCurrent(inLoop); open = open.outer) {
+			if (open.frame instanceof Frame.Coroutine coroutine) {
+				return coroutine.leases();
+			}
+		}
+		return List.of();
+	}
+
+	/** Makes a lease the innermost one. */
+	Entry add(LockLease lease, LeaseState state) {
+		return add(lease, state, isInLoop());
+	}
+
+	private Entry add(LockLease lease, LeaseState state, boolean inLoop) {
+		Entry entry = new Entry(lease, state, inLoop);
+		if (state != LeaseState.KEPT) {
+			// May fail for lack of memory or stack space, and nothing would end the
+			// scope.
+			entry.show();
+		}
+		entry.chain.add(entry);
+		return entry;
+	}
+
+	/**
+	 * Opens a frame, and adds leases for as long as it is open.
+	 * @param leases the leases, innermost first
+	 * @return a scope that this thread must close
+	 */
+	LockContext.Scope open(Frame frame, List<LockLease> leases, LeaseState state) {
+		OpenFrame open = new OpenFrame(frame, leases.size());
+		this.frame = open;
+		boolean opened = false;
+		try {
+			changed(innermostMdc());
+			for (int i = leases.size() - 1; i >= 0; i--) {
+				open.entries.add(add(leases.get(i), state, open.inLoop));
+			}
+			opened = true;
+			return open;
+		}
+		finally {
+			if (!opened) {
+				// The next task of this thread would hold the locks, too.
+				open.close();
+			}
+		}
+	}
+
+	private Map<String, String> innermostMdc() {
+		Entry entry = this.running.innermost();
+		entry = (entry != null) ? entry : this.kept.innermost();
+		return (entry != null) ? entry.mdc : Map.of();
+	}
+
+	/** Updates the thread's state after its usable entries have changed. */
 	private void changed(Map<String, String> staleMdc) {
-		Entry next = this.innermost;
-		if (next == null && this.mask == null) {
+		if (this.frame == null && this.running.innermost() == null && this.kept.innermost() == null) {
 			CURRENT.set(null);
 		}
 		if (!staleMdc.isEmpty()) {
 			staleMdc.keySet().forEach(MDC::remove);
-			while (next != null && !next.isVisible()) {
-				next = next.outer;
-			}
-			if (next != null) {
-				next.show();
+			Entry current = firstEntry((lease, state) -> true);
+			if (current != null) {
+				current.show();
 			}
 		}
 	}
 
-	/** Returns the innermost entry of the current thread, which may be hidden. */
-	static @Nullable Entry innermost() {
-		ThreadLeases leases = CURRENT.get();
-		return (leases != null) ? leases.innermost : null;
-	}
+	/** A frame that is on the stack. */
+	private final class OpenFrame implements LockContext.Scope {
 
-	/** Returns whether the current thread may have this number of visible entries. */
-	static boolean mayHave(int count) {
-		ThreadLeases leases = CURRENT.get();
-		return (leases != null) ? (leases.size == count || leases.mask != null) : count == 0;
-	}
+		private final Frame frame;
 
-	/** Returns the visible entries of the current thread for a key, innermost first. */
-	static List<Entry> withKey(LockKey key) {
-		List<Entry> entries = allWithKey(key);
-		return (entries.isEmpty() || entries.get(0).leases.mask == null) ? entries
-				: entries.stream().filter(Entry::isVisible).toList();
-	}
+		private final @Nullable OpenFrame outer = ThreadLeases.this.frame;
 
-	/** Does the same, and includes hidden entries. */
-	static List<Entry> allWithKey(LockKey key) {
-		ThreadLeases leases = CURRENT.get();
-		if (leases == null) {
-			return List.of();
-		}
-		if (leases.size > FEW) {
-			return leases.lookUp(key);
-		}
-		List<Entry> found = new ArrayList<>(1);
-		for (Entry entry = leases.innermost; entry != null; entry = entry.outer) {
-			if (!entry.closed && Objects.equals(entry.lease.key(), key)) {
-				found.add(entry);
+		private final long number = ++ThreadLeases.this.frames;
+
+		/** Whether it was opened in an event loop that runs on top of a coroutine. */
+		private final boolean inLoop = isInLoop();
+
+		/** The coroutine on top of which an event loop may start. */
+		private final @Nullable OpenFrame loopHost;
+
+		private final List<Entry> entries;
+
+		/**
+		 * Whether the loop on top of it has run a locked coroutine. Its own coroutine has
+		 * then usually ended, and is only resuming its parent.
+		 */
+		private boolean continuedInLoop;
+
+		private boolean closed;
+
+		OpenFrame(Frame frame, int leases) {
+			this.frame = frame;
+			this.entries = new ArrayList<>(leases);
+			OpenFrame host = (this.outer != null) ? this.outer.loopHost : null;
+			if (host != null) {
+				host.continuedInLoop |= this.inLoop;
 			}
+			boolean hosts = host == null && frame.unconfinedLoop() != null && !loopIsRunning();
+			this.loopHost = hosts ? this : host;
 		}
-		return found;
-	}
 
-	private synchronized List<Entry> lookUp(LockKey key) {
-		Map<LockKey, List<Entry>> byKey = this.index;
-		if (byKey == null) {
-			byKey = new HashMap<>();
-			for (Entry entry = this.innermost; entry != null; entry = entry.outer) {
-				entriesOf(entry, byKey).add(0, entry);
+		/** Returns {@code false} if an event loop has interrupted its code. */
+		private boolean isCurrent(boolean loopIsRunning) {
+			return this.inLoop || !loopIsRunning;
+		}
+
+		private boolean loopIsRunning() {
+			BooleanSupplier loop = this.frame.unconfinedLoop();
+			return loop != null && loop.getAsBoolean();
+		}
+
+		// Closes later frames as well. The operator flowOn updates the thread's context
+		// again, and does not restore it when the coroutine suspends (kotlinx.coroutines
+		// 1.11). The next task of the thread would hold the locks. It does so when it
+		// has completed instead, on any thread.
+		@Override
+		public void close() {
+			if (CURRENT.get() != ThreadLeases.this || this.closed) {
+				return;
 			}
-			this.index = byKey;
-		}
-		List<Entry> found = new ArrayList<>(byKey.getOrDefault(key, List.of()));
-		Collections.reverse(found);
-		return found;
-	}
-
-	private static List<Entry> entriesOf(Entry entry, Map<LockKey, List<Entry>> byKey) {
-		return byKey.computeIfAbsent(entry.lease.key(), (key) -> new ArrayList<>(1));
-	}
-
-	private synchronized void link(Entry entry) {
-		Map<LockKey, List<Entry>> byKey = this.index;
-		if (byKey != null) {
-			this.index = null;
-			entriesOf(entry, byKey).add(entry);
-			this.index = byKey;
-		}
-		Entry outer = this.innermost;
-		entry.outer = outer;
-		if (outer != null) {
-			outer.inner = entry;
-		}
-		this.innermost = entry;
-		this.size = this.size + 1;
-	}
-
-	/** Returns {@code false} if the entry was already closed. */
-	private synchronized boolean unlink(Entry entry) {
-		if (entry.closed) {
-			return false;
-		}
-		entry.closed = true;
-		Entry outer = entry.outer;
-		if (entry.inner != null) {
-			entry.inner.outer = outer;
-		}
-		else {
-			this.innermost = outer;
-		}
-		if (outer != null) {
-			outer.inner = entry.inner;
-		}
-		entry.inner = null;
-		this.size = this.size - 1;
-		Map<LockKey, List<Entry>> byKey = this.index;
-		if (byKey != null) {
-			this.index = null;
-			List<Entry> entries = entriesOf(entry, byKey);
-			entries.remove(entries.lastIndexOf(entry));
-			if (entries.isEmpty()) {
-				byKey.remove(entry.lease.key());
+			for (OpenFrame open = ThreadLeases.this.frame; open != null && !this.closed; open = open.outer) {
+				open.closed = true;
+				open.entries.forEach(Entry::close);
 			}
-			this.index = byKey;
-		}
-		return true;
-	}
-
-	/** An emission that is in progress on the thread. */
-	private static final class Mask {
-
-		private final Emission emission;
-
-		private final @Nullable Mask outer;
-
-		Mask(Emission emission, @Nullable Mask outer) {
-			this.emission = emission;
-			this.outer = outer;
+			ThreadLeases.this.frame = this.outer;
+			changed(innermostMdc());
 		}
 
 	}
 
-	/** One attachment of a lease to a thread. */
-	static final class Entry implements LockContext.Scope {
+	/** One attachment of a lease to the thread. */
+	final class Entry extends LeaseChain.Link<Entry> implements LockContext.Scope {
 
-		final LockLease lease;
+		/** Changes only from {@code ACQUIRED} to {@code BLOCKING_CALL}. */
+		volatile LeaseState state;
 
-		/** Whether the thread has acquired the lease, as opposed to attached it. */
-		final boolean acquired;
-
-		volatile boolean section;
-
-		private final ThreadLeases leases;
+		private final LeaseChain<Entry> chain;
 
 		private final Map<String, String> mdc;
 
-		/** The innermost mask when this entry was added. Only later ones hide it. */
-		private final @Nullable Mask addedUnder;
+		/** The number of frames that were opened before it. Only later ones hide it. */
+		private final long earlierFrames = ThreadLeases.this.frames;
 
-		private volatile @Nullable Entry outer;
+		private final boolean addedInLoop;
 
-		private @Nullable Entry inner;
-
-		private volatile boolean closed;
-
-		private Entry(ThreadLeases leases, LockLease lease, boolean acquired) {
-			this.leases = leases;
-			this.lease = lease;
-			this.acquired = acquired;
+		private Entry(LockLease lease, LeaseState state, boolean addedInLoop) {
+			super(lease);
+			this.state = state;
+			this.chain = (state == LeaseState.KEPT) ? ThreadLeases.this.kept : ThreadLeases.this.running;
 			this.mdc = LeaseHooks.of(lease).mdc();
-			this.addedUnder = leases.mask;
-		}
-
-		boolean isVisible() {
-			return this.leases.mask == null || this.leases.withholding(this.lease.key(), this.addedUnder) == null;
-		}
-
-		/**
-		 * Returns the first visible lease, from this one outward, that satisfies a
-		 * condition.
-		 */
-		@Nullable LockLease find(Predicate<? super LockLease> condition) {
-			for (Entry entry = this; entry != null; entry = entry.outer) {
-				if (!entry.closed && entry.isVisible() && condition.test(entry.lease)) {
-					return entry.lease;
-				}
-			}
-			return null;
-		}
-
-		/** Returns the leases of the selected entries, from this one outward. */
-		List<LockLease> leases(Predicate<Entry> selected) {
-			List<LockLease> all = new ArrayList<>();
-			for (Entry entry = this; entry != null; entry = entry.outer) {
-				if (!entry.closed && selected.test(entry)) {
-					all.add(entry.lease);
-				}
-			}
-			return Collections.unmodifiableList(all);
-		}
-
-		/** Closes the later entries of some leases, unless this entry is closed. */
-		void closeInner(List<LockLease> selected) {
-			synchronized (this.leases) {
-				Entry entry = this.inner;
-				while (entry != null) {
-					Entry next = entry.inner;
-					if (selected.contains(entry.lease)) {
-						entry.close();
-					}
-					entry = next;
-				}
-			}
+			this.addedInLoop = addedInLoop;
 		}
 
 		private void show() {
@@ -332,8 +397,8 @@ final class ThreadLeases {
 
 		@Override
 		public void close() {
-			if (this.leases.unlink(this) && CURRENT.get() == this.leases) {
-				this.leases.changed(this.mdc);
+			if (this.chain.remove(this) && CURRENT.get() == ThreadLeases.this) {
+				changed(this.mdc);
 			}
 		}
 

@@ -63,8 +63,7 @@ class ThreadLeasesTests {
 					scope.close();
 				}
 				LockKey key = leases.get(step % leases.size()).key();
-				assertThat(LockContext.leases()).isEqualTo(expected);
-				assertThat(CallContext.hasExactly(expected)).isTrue();
+				assertThat(LockContext.leases()).isEqualTo(expected.stream().distinct().toList());
 				assertThat(CallContext.leasesOf(key))
 					.isEqualTo(expected.stream().filter((lease) -> lease.key().equals(key)).toList());
 			}

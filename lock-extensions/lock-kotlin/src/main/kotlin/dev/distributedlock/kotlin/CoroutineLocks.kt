@@ -20,13 +20,20 @@ import dev.distributedlock.LockLease
 import dev.distributedlock.LockLostException
 import dev.distributedlock.LockRegistry
 import dev.distributedlock.LockRequest
+import dev.distributedlock.internal.call.CallContext
+import dev.distributedlock.internal.call.CallWork
 import dev.distributedlock.internal.call.LeaseHooks
 import dev.distributedlock.internal.call.LockLosses
+import dev.distributedlock.internal.call.Requester
+import dev.distributedlock.internal.reactive.CoroutineLeases
+import kotlinx.coroutines.CancellationException
 import kotlinx.coroutines.NonCancellable
 import kotlinx.coroutines.currentCoroutineContext
 import kotlinx.coroutines.future.await
+import kotlinx.coroutines.isActive
 import kotlinx.coroutines.withContext
 import java.util.concurrent.CompletionStage
+import kotlin.coroutines.CoroutineContext
 
 /**
  * Runs [body] under a lock, in the caller's context. Waits and releases without blocking a thread.
@@ -41,11 +48,11 @@ import java.util.concurrent.CompletionStage
  * Locked calls in [body] are reentrant. This applies to further calls to this function, to locked methods of beans,
  * suspending or not, and to blocking acquisitions. It also applies in coroutines that [body] starts in its own scope
  * (`coroutineScope`, `withContext`), which do not exclude each other. [LockContext] contains the lease while [body] runs, on
- * any thread.
+ * any thread. `runBlocking` in [body] is a separate caller.
  *
- * The lock is released when [body] and the coroutines of its scope have ended, even after cancellation. An
- * exception thrown by [body] is rethrown; if the lock was lost as well, the [LockLostException] is added as a
- * suppressed exception.
+ * The lock is released when [body] and the coroutines of its scope have ended, even after cancellation. That includes the
+ * suspending functions of beans that it has called, and their commits. An exception thrown by [body] is rethrown; if the
+ * lock was lost as well, the [LockLostException] is added as a suppressed exception.
  *
  * Transactions must begin in [body], so that they end before the lock is released.
  *
@@ -53,8 +60,14 @@ import java.util.concurrent.CompletionStage
  * @throws dev.distributedlock.DistributedLockException as [LockRegistry.acquireAsync]
  */
 public suspend fun <T> LockRegistry.withLock(request: LockRequest, body: suspend (lease: LockLease) -> T): T {
-	val lease = acquireOrRelease(request)
+	val caller = currentCoroutineContext()
+	val lease = acquireOrRelease(request, caller)
+	var work: CallWork? = null
 	var began = false
+	suspend fun end() {
+		val release = { if (began) lease.closeAsync() else LeaseHooks.of(lease).releaseUnusedAsync() }
+		(work?.end(release) ?: release()).awaitInAnyCase()
+	}
 	val result = try {
 		// The coroutine may have been resumed late.
 		if (!lease.isValid) {
@@ -64,28 +77,34 @@ public suspend fun <T> LockRegistry.withLock(request: LockRequest, body: suspend
 			)
 		}
 		// This may run out of memory, and the lease must still be closed in that case.
-		val leases = (currentCoroutineContext()[LeasesOfCoroutine] ?: LeasesOfCoroutine.NONE).with(lease)
-		withContext(leases) {
+		val begun = CallWork(listOf(lease), CoroutineLeases.leasesIn(caller), CoroutineLeases.workIn(caller))
+		work = begun
+		begun.abandonIf { !caller.isActive }
+		withContext(CoroutineLeases.elementsFor(caller, begun)) {
 			began = true
 			body(lease)
 		}
 	} catch (failure: Throwable) {
+		if (failure is CancellationException) {
+			work?.cancel()
+		}
 		try {
-			(if (began) lease.closeAsync() else LeaseHooks.of(lease).releaseUnusedAsync()).awaitInAnyCase()
+			end()
 		} catch (loss: Exception) {
-			if (loss !== failure) {
-				failure.addSuppressed(loss)
-			}
+			LockLosses.addTo(failure, loss)
 		}
 		throw if (began) LockLosses.outOfBody(failure) else failure
 	}
-	lease.closeAsync().awaitInAnyCase()
+	end()
 	return result
 }
 
 /** Waits for a lease. Releases a lease that is granted after the coroutine was canceled. */
-private suspend fun LockRegistry.acquireOrRelease(request: LockRequest): LockLease {
-	val grant = acquireAsync(request)
+private suspend fun LockRegistry.acquireOrRelease(request: LockRequest, caller: CoroutineContext): LockLease {
+	val grant = CoroutineLeases.enterCaller(caller).use {
+		CallContext.request(request.key(), CallContext.access(request.key(), Requester.WITH_LOCK))
+			.use { acquireAsync(request) }
+	}
 	return try {
 		grant.await()
 	} catch (failure: Throwable) {

@@ -23,6 +23,7 @@ import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockInterruptedException;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.NestedFailure;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.grpc.server.exception.GrpcExceptionHandler;
 
 /**
- * Maps exceptions that guarantee that the locked method has not run to gRPC statuses. The
+ * Maps exceptions that guarantee that a locked method has not run to gRPC statuses. The
  * status descriptions do not reveal the lock, its holder or the store. All other
  * exceptions stay {@code UNKNOWN}, which clients do not retry.
  */
@@ -54,6 +55,9 @@ final class LockGrpcExceptionHandler implements GrpcExceptionHandler {
 			logger.warn("Answered with {}: {}", status.getCode(), thrown.getMessage());
 		}
 		logger.debug("Answered with {}", status.getCode(), thrown);
+		if (NestedFailure.followsWork(thrown)) {
+			status = status.withDescription(NestedFailure.ABORTED);
+		}
 		return status.withCause(thrown).asException();
 	}
 

@@ -23,6 +23,7 @@ import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
+import dev.distributedlock.internal.NestedFailure;
 import dev.distributedlock.internal.call.LeaseGroup;
 import dev.distributedlock.internal.call.LockLosses;
 import dev.distributedlock.internal.hook.LockTransactions;
@@ -58,12 +59,20 @@ final class BlockingCall {
 			try {
 				return operation.results().check(invocation.proceed());
 			}
-			catch (DistributedLockException ex) {
+			catch (Exception ex) {
+				DistributedLockException lock = LockLosses.unwrap(ex);
+				if (lock == null) {
+					throw ex;
+				}
 				// Only the method's own transaction is known to contain all of its work.
-				boolean rolledBack = ex instanceof LockLostException && ex.getCause() != null
-						&& transactions.get() instanceof InterceptedTransactions intercepted
+				boolean rolledBack = transactions.get() instanceof InterceptedTransactions intercepted
 						&& intercepted.isUndoneBy(invocation, held.all(), ex);
-				throw rolledBack ? ex : LockLosses.outOfBody(ex);
+				boolean retryable = rolledBack && ex instanceof LockLostException && ex.getCause() != null;
+				Throwable failure = retryable ? ex : LockLosses.outOfBody(ex);
+				if (rolledBack) {
+					NestedFailure.rolledBack(lock);
+				}
+				throw failure;
 			}
 		}
 	}
@@ -75,7 +84,7 @@ final class BlockingCall {
 		}
 		// A nested call may report that it did not begin, but this one may already have
 		// had an effect.
-		catch (DistributedLockException ex) {
+		catch (Exception ex) {
 			throw LockLosses.outOfBody(ex);
 		}
 	}

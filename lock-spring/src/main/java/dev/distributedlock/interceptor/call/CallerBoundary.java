@@ -15,19 +15,22 @@
  */
 package dev.distributedlock.interceptor.call;
 
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.internal.call.CallContext;
+import dev.distributedlock.internal.call.CallWork;
 import dev.distributedlock.internal.call.Emission;
+import dev.distributedlock.internal.reactive.ReactorLeases;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
 import reactor.core.CoreSubscriber;
+import reactor.core.Scannable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.FluxOperator;
 import reactor.core.publisher.Operators;
@@ -40,23 +43,39 @@ import reactor.util.context.Context;
 // The Reactor context is visible only to the work, but a thread that emits an element
 // also runs the caller's operators. Its leases are hidden during each signal. Otherwise,
 // the concurrent calls of a flatMap would all re-enter the lock.
-final class CallerBoundary {
+final class CallerBoundary implements Emission {
 
-	private final AtomicLong requested = new AtomicLong();
-
-	private final AtomicLong emitted = new AtomicLong();
+	private static final LockContext.Scope NOTHING = () -> {
+	};
 
 	private volatile Map<LockKey, LockLease> withheld = Map.of();
+
+	private volatile Supplier<LockContext.Scope> enterWork = () -> NOTHING;
+
+	private volatile @Nullable CallWork caller;
 
 	private volatile boolean ended;
 
 	/**
-	 * Specifies the leases that the work has and the caller does not, innermost first.
+	 * Called when the work begins.
+	 * @param leases the leases that the work has and the caller does not
+	 * @param enterWork lets the current thread run code of the work
 	 */
-	void withhold(List<LockLease> leases) {
-		Map<LockKey, LockLease> byKey = new LinkedHashMap<>();
+	void withhold(List<LockLease> leases, Supplier<LockContext.Scope> enterWork) {
+		Map<LockKey, LockLease> byKey = new HashMap<>();
 		leases.forEach((lease) -> byKey.put(lease.key(), lease));
 		this.withheld = byKey;
+		this.enterWork = enterWork;
+	}
+
+	@Override
+	public @Nullable LockLease withheld(LockKey key) {
+		return this.withheld.get(key);
+	}
+
+	@Override
+	public boolean isRunning() {
+		return !this.ended;
 	}
 
 	/** Returns the publisher for the caller, who subscribes once. */
@@ -64,8 +83,9 @@ final class CallerBoundary {
 		return new FluxOperator<Object, Object>(work) {
 
 			@Override
-			public void subscribe(CoreSubscriber<? super Object> caller) {
-				this.source.subscribe(new Relay(caller));
+			public void subscribe(CoreSubscriber<? super Object> subscriber) {
+				CallerBoundary.this.caller = ReactorLeases.work(subscriber.currentContext());
+				this.source.subscribe(new Relay(subscriber));
 			}
 
 		};
@@ -75,83 +95,48 @@ final class CallerBoundary {
 	 * Opens the scope in which the current thread runs the caller's code for a signal.
 	 */
 	LockContext.Scope enterCaller() {
-		Signal signal = new Signal();
-		LockContext.Scope hidden = CallContext.emit(signal);
-		return () -> {
-			signal.returned = true;
-			hidden.close();
-		};
+		return CallContext.emit(this, this.caller);
 	}
 
-	/** Opens a scope in which the caller's code may run outside of a signal. */
-	LockContext.Scope hideLeases() {
-		return CallContext.emit(new Emission() {
+	private final class Relay implements CoreSubscriber<Object>, Subscription, Scannable {
 
-			@Override
-			public @Nullable LockLease withheld(LockKey key) {
-				return CallerBoundary.this.withheld.get(key);
-			}
-
-			@Override
-			public boolean isStalled() {
-				return false;
-			}
-
-		});
-	}
-
-	private final class Signal implements Emission {
-
-		private final long requestedBefore = CallerBoundary.this.requested.get();
-
-		private volatile boolean returned;
-
-		@Override
-		public @Nullable LockLease withheld(LockKey key) {
-			return CallerBoundary.this.withheld.get(key);
-		}
-
-		@Override
-		public boolean isStalled() {
-			// A caller that has requested more since this signal is only slow.
-			boolean noDemand = CallerBoundary.this.emitted.get() == this.requestedBefore
-					&& CallerBoundary.this.requested.get() == this.requestedBefore;
-			return !CallerBoundary.this.ended && (!this.returned || noDemand);
-		}
-
-	}
-
-	private final class Relay implements CoreSubscriber<Object>, Subscription {
-
-		private final CoreSubscriber<? super Object> caller;
+		private final CoreSubscriber<? super Object> subscriber;
 
 		private Subscription work = Operators.emptySubscription();
 
 		private volatile @Nullable Thread emitter;
 
-		Relay(CoreSubscriber<? super Object> caller) {
-			this.caller = caller;
+		Relay(CoreSubscriber<? super Object> subscriber) {
+			this.subscriber = subscriber;
 		}
 
 		@Override
 		public Context currentContext() {
-			return this.caller.currentContext();
+			return this.subscriber.currentContext();
+		}
+
+		@Override
+		@SuppressWarnings("rawtypes")
+		public @Nullable Object scanUnsafe(Attr key) {
+			if (key == OwnStreams.BOUNDARY) {
+				return CallerBoundary.this;
+			}
+			return (key == Attr.ACTUAL) ? this.subscriber : null;
 		}
 
 		// The work has not begun yet, so there is nothing to hide.
 		@Override
 		public void onSubscribe(Subscription subscription) {
 			this.work = subscription;
-			this.caller.onSubscribe(this);
+			this.subscriber.onSubscribe(this);
 		}
 
 		@Override
 		public void onNext(Object element) {
-			CallerBoundary.this.emitted.incrementAndGet();
 			Thread before = this.emitter;
 			this.emitter = Thread.currentThread();
 			try (LockContext.Scope scope = enterCaller()) {
-				this.caller.onNext(element);
+				this.subscriber.onNext(element);
 			}
 			finally {
 				this.emitter = before;
@@ -160,12 +145,12 @@ final class CallerBoundary {
 
 		@Override
 		public void onError(Throwable failure) {
-			end(() -> this.caller.onError(failure));
+			end(() -> this.subscriber.onError(failure));
 		}
 
 		@Override
 		public void onComplete() {
-			end(this.caller::onComplete);
+			end(this.subscriber::onComplete);
 		}
 
 		private void end(Runnable signal) {
@@ -177,7 +162,6 @@ final class CallerBoundary {
 
 		@Override
 		public void request(long count) {
-			CallerBoundary.this.requested.accumulateAndGet(count, Operators::addCap);
 			try (LockContext.Scope scope = returnToWork()) {
 				this.work.request(count);
 			}
@@ -193,8 +177,8 @@ final class CallerBoundary {
 
 		/** A request or cancellation from within a signal runs callbacks of the work. */
 		private LockContext.Scope returnToWork() {
-			boolean hidden = this.emitter == Thread.currentThread() && !CallerBoundary.this.ended;
-			return DetachedCall.attach(hidden ? List.copyOf(CallerBoundary.this.withheld.values()) : List.of());
+			boolean hidden = this.emitter == Thread.currentThread() && isRunning();
+			return hidden ? CallerBoundary.this.enterWork.get() : NOTHING;
 		}
 
 	}

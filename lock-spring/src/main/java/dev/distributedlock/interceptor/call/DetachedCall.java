@@ -15,11 +15,6 @@
  */
 package dev.distributedlock.interceptor.call;
 
-import java.util.List;
-
-import dev.distributedlock.LockContext;
-import dev.distributedlock.LockLease;
-import dev.distributedlock.internal.call.CallContext;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +29,6 @@ import org.springframework.aop.interceptor.ExposeInvocationInterceptor;
 // inside an executable jar. The other part is the current invocation, which inner AspectJ
 // advice looks up.
 final class DetachedCall {
-
-	private static final LockContext.Scope NOTHING = () -> {
-	};
 
 	private final MethodInvocation invocation;
 
@@ -67,34 +59,21 @@ final class DetachedCall {
 		return ExposeInvocationInterceptor.INSTANCE.invoke(call);
 	}
 
-	/** Runs a part of the call on the current thread, with the leases attached. */
-	<X extends Throwable> @Nullable Object under(List<LockLease> leases, Part<X> part) throws X {
+	/** Runs a part of the call on the current thread. */
+	void run(Runnable part) {
 		Thread thread = Thread.currentThread();
 		ClassLoader before = thread.getContextClassLoader();
 		thread.setContextClassLoader(this.classLoader);
-		try (LockContext.Scope scope = attach(leases)) {
-			return part.run();
+		try {
+			part.run();
 		}
 		finally {
 			thread.setContextClassLoader(before);
 		}
 	}
 
-	/** Attaches leases to the current thread, unless they are already attached. */
-	static LockContext.Scope attach(List<LockLease> leases) {
-		return (leases.isEmpty() || CallContext.hasExactly(leases)) ? NOTHING : CallContext.attachAll(leases);
-	}
-
 	private static MethodInvocation copy(MethodInvocation invocation) {
 		return (invocation instanceof ProxyMethodInvocation call) ? call.invocableClone() : invocation;
-	}
-
-	/** A part of a call that one thread runs. */
-	@FunctionalInterface
-	interface Part<X extends Throwable> {
-
-		@Nullable Object run() throws X;
-
 	}
 
 }

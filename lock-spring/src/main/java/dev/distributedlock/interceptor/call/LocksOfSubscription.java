@@ -17,20 +17,18 @@ package dev.distributedlock.interceptor.call;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
+import dev.distributedlock.internal.call.LeaseAccess;
 import dev.distributedlock.internal.call.LeaseGroup;
-import dev.distributedlock.internal.call.LeaseHooks;
-import org.jspecify.annotations.Nullable;
+import dev.distributedlock.internal.call.LeaseState;
+import dev.distributedlock.internal.call.LockSequence;
 import reactor.core.publisher.Mono;
 
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
@@ -47,18 +45,23 @@ final class LocksOfSubscription {
 
 	private static final Executor NEW_THREADS = new SimpleAsyncTaskExecutor("distributed-lock-call-");
 
-	/** The leases that the subscriber already had for the requested keys. */
-	private final List<LockLease> outer;
+	private final Map<LockKey, LeaseAccess> access;
 
 	private final CompletableFuture<LeaseGroup> acquisition;
 
 	private final AtomicBoolean decided = new AtomicBoolean();
 
-	private volatile @Nullable LeaseGroup taken;
+	/**
+	 * Requests locks.
+	 * @param access what the subscriber may use instead of a new grant, for each key
+	 */
+	LocksOfSubscription(LockSequence sequence, Map<LockKey, LeaseAccess> access) {
+		this.access = access;
+		this.acquisition = sequence.acquireForCall(this::access, Runnable::run);
+	}
 
-	LocksOfSubscription(List<LockLease> outer, CompletableFuture<LeaseGroup> acquisition) {
-		this.outer = outer;
-		this.acquisition = acquisition;
+	private LeaseAccess access(LockKey key) {
+		return this.access.getOrDefault(key, LeaseAccess.NONE);
 	}
 
 	/**
@@ -75,7 +78,7 @@ final class LocksOfSubscription {
 		Mono<LeaseGroup> granted = Mono.fromFuture(this.acquisition).flatMap((held) -> {
 			// Only the subscriber reads the array.
 			boolean here = Thread.currentThread() == subscriber && subscribing[0];
-			return (here && !notReentered(held).isEmpty()) ? onNewThread(held) : Mono.just(held);
+			return (here && held.all().stream().anyMatch(this::isNewGrant)) ? onNewThread(held) : Mono.just(held);
 		});
 		return Mono.fromDirect((locks) -> {
 			granted.subscribe(locks);
@@ -83,16 +86,21 @@ final class LocksOfSubscription {
 		});
 	}
 
-	/** Returns the leases for locks that the subscriber did not hold, innermost first. */
-	List<LockLease> notReentered(LeaseGroup held) {
-		Set<Map.Entry<LockKey, Long>> grants = this.outer.stream()
-			.map(LocksOfSubscription::grant)
-			.collect(Collectors.toSet());
-		return held.innermostFirst().stream().filter((lease) -> !grants.contains(grant(lease))).toList();
+	private boolean isNewGrant(LockLease lease) {
+		return !isShared(lease)
+				&& access(lease.key()).kept(lease.key()).stream().noneMatch((kept) -> kept.token() == lease.token());
 	}
 
-	private static Map.Entry<LockKey, Long> grant(LockLease lease) {
-		return Map.entry(lease.key(), lease.token());
+	/** Returns whether a lease is nested in a running call of the subscriber. */
+	private boolean isShared(LockLease lease) {
+		return access(lease.key()).usable()
+			.stream()
+			.anyMatch((outer) -> outer.state() != LeaseState.KEPT && outer.lease().token() == lease.token());
+	}
+
+	/** Returns the leases for locks that the subscriber does not share. */
+	List<LockLease> notShared(LeaseGroup held) {
+		return held.all().stream().filter((lease) -> !isShared(lease)).toList();
 	}
 
 	private static Mono<LeaseGroup> onNewThread(LeaseGroup held) {
@@ -109,43 +117,10 @@ final class LocksOfSubscription {
 
 	/**
 	 * Takes over the locks.
-	 * @param joining converts them first, for example so that a transaction keeps them
-	 * @return the locks, or {@code null} if the subscriber has already canceled
+	 * @return {@code false} if the subscriber has already canceled
 	 */
-	@Nullable LeaseGroup take(LeaseGroup held, UnaryOperator<LeaseGroup> joining) {
-		if (!this.decided.compareAndSet(false, true)) {
-			return null;
-		}
-		LeaseGroup joined = joining.apply(held);
-		this.taken = joined;
-		return joined;
-	}
-
-	/** Returns whether the subscriber canceled before the work took over the locks. */
-	boolean areGivenUp() {
-		return this.decided.get() && this.taken == null;
-	}
-
-	/** Returns the locks in the form in which they must be released. */
-	LeaseGroup current(LeaseGroup held) {
-		LeaseGroup joined = this.taken;
-		return (joined != null) ? joined : held;
-	}
-
-	/**
-	 * Releases the unused locks, now or when they are granted. If the work has taken them
-	 * over, it holds them until it ends.
-	 * @param end completes when the canceled work has ended
-	 */
-	void giveUp(Mono<Void> end) {
-		LeaseGroup inUse = this.taken;
-		if (inUse != null) {
-			// A transaction that is rolled back now would release its locks while the
-			// work still runs.
-			List<Runnable> holds = inUse.all().stream().map(LeaseHooks::of).map(LeaseHooks::retain).toList();
-			end.doFinally((signal) -> holds.forEach(Runnable::run)).subscribe();
-		}
-		giveUp();
+	boolean take() {
+		return this.decided.compareAndSet(false, true);
 	}
 
 	/**

@@ -15,90 +15,78 @@
  */
 package dev.distributedlock.interceptor.call;
 
-import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-
-import dev.distributedlock.LockLease;
+import dev.distributedlock.LockContext;
+import dev.distributedlock.internal.call.CallContext;
+import dev.distributedlock.internal.call.CallWork;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
+import org.reactivestreams.Subscriber;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
 
 import org.springframework.core.ReactiveAdapter;
 
 /**
- * The work of a locked method for one subscription, as a publisher.
+ * The work of a locked method for one subscription, as a publisher. A subscription calls
+ * the method, in the scope of {@link #enter()}.
  */
-interface PublishedWork {
+interface PublishedWork extends Publisher<Object> {
 
 	/**
-	 * Calls the method under the leases.
-	 * @param call the call
-	 * @param leases the leases of the work, for other threads that it continues on;
-	 * innermost first
-	 * @return the work, which starts on subscription
-	 * @throws Throwable any exception thrown by the method
+	 * Lets the current thread run code of the work, under its leases.
+	 * @return a scope that must be closed by the current thread
 	 */
-	Publisher<Object> start(DetachedCall call, List<LockLease> leases) throws Throwable;
+	LockContext.Scope enter();
 
-	/**
-	 * Returns a publisher that completes when no part of the failed work is running any
-	 * more, if this can be determined. The caller gets the failure afterwards.
-	 */
-	Mono<Void> end();
-
-	/** Called by the thread that cancels the work, perhaps before the work begins. */
-	default void cancelled() {
-	}
-
-	/** Does the same for canceled work. No caller waits for the result. */
-	default Mono<Void> endOfCancelled() {
-		return end();
+	/** Called by the thread that cancels the work or reports its failure. */
+	default void stop() {
 	}
 
 	/**
-	 * The work of a method that returns a reactive type. After a cancellation, only the
-	 * thread that started it can be observed. It may still be in a blocking call.
+	 * The work of a method that returns a reactive type. The thread that starts it may
+	 * still be in a blocking call when it is stopped.
 	 */
 	final class Adapted implements PublishedWork {
 
 		private final ReactiveAdapter adapter;
 
-		private final CompletableFuture<Void> begun = new CompletableFuture<>();
+		private final DetachedCall call;
 
-		private volatile @Nullable Thread thread;
+		private final CallWork work;
 
-		private volatile @Nullable Thread canceller;
+		private volatile @Nullable Thread starter;
 
-		/**
-		 * Creates the work of one subscription.
-		 * @param adapter the adapter of the type
-		 */
-		Adapted(ReactiveAdapter adapter) {
+		private volatile CallWork.@Nullable Part start;
+
+		private volatile boolean stopped;
+
+		Adapted(ReactiveAdapter adapter, DetachedCall call, CallWork work) {
 			this.adapter = adapter;
+			this.call = call;
+			this.work = work;
 		}
 
 		@Override
-		public Publisher<Object> start(DetachedCall call, List<LockLease> leases) {
-			return (subscriber) -> {
-				this.thread = Thread.currentThread();
-				try {
-					call.under(leases, () -> {
-						proceed(call).subscribe(subscriber);
-						return null;
-					});
-				}
-				finally {
-					this.begun.complete(null);
-				}
-			};
+		public LockContext.Scope enter() {
+			return CallContext.runPublisher(this.work);
+		}
+
+		@Override
+		public void subscribe(Subscriber<? super Object> subscriber) {
+			CallWork.Part part = this.work.begin(() -> this.stopped || this.work.isCutShort());
+			try {
+				this.start = part;
+				this.starter = Thread.currentThread();
+				proceed().subscribe(subscriber);
+			}
+			finally {
+				part.end();
+			}
 		}
 
 		@SuppressWarnings("unchecked")
-		private Publisher<Object> proceed(DetachedCall call) {
+		private Publisher<Object> proceed() {
 			try {
-				Object returned = call.proceed();
+				Object returned = this.call.proceed();
 				return (returned != null) ? (Publisher<Object>) (Publisher<?>) this.adapter.toPublisher(returned)
 						: Flux.empty();
 			}
@@ -108,23 +96,14 @@ interface PublishedWork {
 			}
 		}
 
-		// The failure may be a lost lock, which ends the wait for blocking work.
 		@Override
-		public Mono<Void> end() {
-			return Mono.empty();
-		}
-
-		@Override
-		public void cancelled() {
-			this.canceller = Thread.currentThread();
-		}
-
-		@Override
-		public Mono<Void> endOfCancelled() {
-			Thread thread = this.thread;
+		public void stop() {
+			this.stopped = true;
+			CallWork.Part part = this.start;
 			// A thread that ends its own work does not wait for itself.
-			Thread ending = Objects.requireNonNullElse(this.canceller, Thread.currentThread());
-			return (thread != null && thread != ending) ? Mono.fromFuture(this.begun) : Mono.empty();
+			if (part != null && this.starter == Thread.currentThread()) {
+				part.end();
+			}
 		}
 
 	}

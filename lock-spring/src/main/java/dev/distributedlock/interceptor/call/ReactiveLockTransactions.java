@@ -17,10 +17,10 @@ package dev.distributedlock.interceptor.call;
 
 import java.util.List;
 
-import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.internal.call.HeldLeases;
+import dev.distributedlock.internal.call.KeptLeases;
 import dev.distributedlock.internal.hook.LockTransactions;
 import org.aopalliance.intercept.MethodInvocation;
 import reactor.core.publisher.Mono;
@@ -73,13 +73,11 @@ public interface ReactiveLockTransactions {
 		Active NONE = (leases) -> LockTransactions.Release.AT_ONCE;
 
 		/**
-		 * Returns the leases that the transaction already keeps for a key. Calls within
-		 * the transaction hold them reentrantly.
-		 * @param key the key
+		 * Returns the leases that the transaction, or one that it has suspended, keeps.
 		 * @return the leases
 		 */
-		default List<LockLease> leases(LockKey key) {
-			return List.of();
+		default KeptLeases kept() {
+			return KeptLeases.NONE;
 		}
 
 		/**
@@ -88,6 +86,14 @@ public interface ReactiveLockTransactions {
 		 */
 		default HeldLeases held() {
 			return HeldLeases.NONE;
+		}
+
+		/**
+		 * Returns whether canceling the subscription rolls a transaction back.
+		 * @return {@code false} if there is none, or only a suspended one
+		 */
+		default boolean isRunning() {
+			return false;
 		}
 
 		/**

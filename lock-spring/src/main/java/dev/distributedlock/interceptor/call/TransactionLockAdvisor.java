@@ -39,6 +39,7 @@ import dev.distributedlock.interceptor.call.RowLocks.RowLock;
 import dev.distributedlock.interceptor.call.TransactionLine.Call;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
+import dev.distributedlock.internal.NestedFailure;
 import dev.distributedlock.internal.call.LockLosses;
 import dev.distributedlock.internal.hook.LockTracer;
 import dev.distributedlock.internal.hook.LockTransactions;
@@ -132,7 +133,12 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 		catch (DistributedLockException ex) {
 			boolean committed = this.transactions.get() instanceof InterceptedTransactions intercepted
 					&& intercepted.mayHaveCommitted(invocation);
-			throw committed ? LockLosses.outOfBody(ex) : ex;
+			if (committed) {
+				throw LockLosses.outOfBody(ex);
+			}
+			// The transaction is rolled back, by this call or by its caller.
+			NestedFailure.rolledBack(ex);
+			throw ex;
 		}
 	}
 
@@ -218,12 +224,14 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 			// A row does not protect what the method reads.
 			intercepted.lockedInTransaction(invocation, operation.location(), wait.locks, !wait.inLine);
 		}
+		boolean replayed = wait.row != null && wait.row.hasResult();
 		try {
 			return operation.results()
 				.check((wait.row != null) ? runOrReplay(wait.row, invocation) : invocation.proceed());
 		}
-		catch (DistributedLockException ex) {
-			throw LockLosses.outOfBody(ex);
+		catch (Exception ex) {
+			// The method does not run for a replay.
+			throw replayed ? ex : LockLosses.outOfBody(ex);
 		}
 	}
 

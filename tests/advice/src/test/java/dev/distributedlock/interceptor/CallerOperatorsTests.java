@@ -25,7 +25,6 @@ import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockDeadlockException;
 import dev.distributedlock.LockLease;
@@ -44,6 +43,7 @@ import org.slf4j.MDC;
 import reactor.adapter.JdkFlowAdapter;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -199,13 +199,39 @@ class CallerOperatorsTests {
 	}
 
 	@Test
-	void lockIsOnlyBusyIfTheCallDoesNotWaitOrTheStreamCouldContinue() {
+	void callIsNotSkippedBecauseOfItsOwnStream() {
 		with((account) -> {
+			for (Source source : Source.values()) {
+				assertWaitsForItself(source.of(account, 5).concatMap((i) -> account.offer()));
+				assertWaitsForItself(source.of(account, 1).flatMap((i) -> account.offer()));
+			}
 			Flux<Integer> endless = account.pending(() -> Flux.just(1).concatWith(Flux.never()));
-			assertThat(endless.flatMap((i) -> account.skipping().hasElement()).blockFirst(LONG)).isFalse();
-			assertThatExceptionOfType(LockBusyException.class)
-				.isThrownBy(() -> endless.map((i) -> account.atOnce()).blockFirst(LONG));
+			assertWaitsForItself(endless.flatMap((i) -> account.skipping()));
+			assertWaitsForItself(endless.map((i) -> account.atOnce()));
+			assertWaitsForItself(endless.publishOn(Schedulers.parallel()).concatMap((i) -> account.offer()));
+			assertWaitsForItself(endless.delayElements(Duration.ofMillis(1)).flatMap((i) -> account.skipping()));
+			assertWaitsForItself(endless.concatMap((i) -> Mono.delay(Duration.ofMillis(1)).then(account.offer())));
+			assertWaitsForItself(endless.flatMap((i) -> account.offer().subscribeOn(Schedulers.parallel())));
 		});
+	}
+
+	@Test
+	void callIsSkippedBecauseOfAnotherStream() {
+		with((account) -> {
+			Sinks.Empty<Void> begun = Sinks.empty();
+			Flux<Boolean> endless = account
+				.pending(() -> Flux.<Boolean>never().doOnSubscribe((subscription) -> begun.tryEmitEmpty()));
+			Mono<Boolean> offered = begun.asMono().publishOn(Schedulers.parallel()).then(account.offer()).hasElement();
+			// Two messages of one listener.
+			assertThat(Flux.just(endless, offered).flatMap((call) -> call).blockFirst(LONG)).isFalse();
+		});
+	}
+
+	@Test
+	void minimumHoldTimeOfAStreamThatHasEndedSkipsACall() {
+		with((account) -> assertThat(
+				account.throttled().collectList().flatMap((all) -> account.offer()).blockOptional(LONG))
+			.isEmpty());
 	}
 
 	private static void assertSeparateHolders(int calls, Flux<Long> tokens) {
@@ -323,6 +349,16 @@ class CallerOperatorsTests {
 		@DistributedLock(name = "account", waitTime = "500ms", whenBusy = WhenBusy.SKIP)
 		public Mono<Long> skipping() {
 			return Mono.just(token());
+		}
+
+		@DistributedLock(name = "account", waitTime = "0", whenBusy = WhenBusy.SKIP)
+		public Mono<Long> offer() {
+			return Mono.just(token());
+		}
+
+		@DistributedLock(name = "account", holdAtLeast = "1m")
+		public Flux<Integer> throttled() {
+			return Flux.range(0, 3);
 		}
 
 		@DistributedLock(name = "account")

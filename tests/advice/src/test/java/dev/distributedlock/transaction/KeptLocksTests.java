@@ -89,8 +89,8 @@ class KeptLocksTests {
 		try (DefaultLockRegistry slowRegistry = DefaultLockRegistry.builder(slow)
 			.commandTimeout(Duration.ofSeconds(20))
 			.build()) {
-			this.locks.keep(slowRegistry.acquire(LockRequest.of("a")));
-			this.locks.keep(slowRegistry.acquire(LockRequest.of("b")));
+			keepAfterItsCall(slowRegistry.acquire(LockRequest.of("a")));
+			keepAfterItsCall(slowRegistry.acquire(LockRequest.of("b")));
 			CompletableFuture<Void> end = CompletableFuture.runAsync(() -> this.locks.release(false));
 			Awaitility.await().untilAsserted(() -> assertThat(slow.size()).isEqualTo(2));
 			assertThat(end).isNotDone();
@@ -102,8 +102,8 @@ class KeptLocksTests {
 
 	@Test
 	void allAreReleasedEvenIfThereIsNoMemoryForOneRelease() {
-		this.locks.keep(acquire("a"));
-		this.locks.keep(closedWithoutMemory(acquire("b")));
+		keepAfterItsCall(acquire("a"));
+		keepAfterItsCall(closedWithoutMemory(acquire("b")));
 		assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(() -> this.locks.release(false));
 		Awaitility.await().untilAsserted(() -> assertThat(this.store.size()).isZero());
 	}
@@ -153,8 +153,8 @@ class KeptLocksTests {
 
 	@Test
 	void lossAfterTheCheckLogsAWarningAndTheOthersAreReleased(CapturedOutput output) {
-		this.locks.keep(acquire("a"));
-		lost("b");
+		keepAfterItsCall(acquire("a"));
+		endCall(lost("b"));
 		this.locks.release(false);
 		assertThat(output)
 			.containsOnlyOnce("Transaction 'checkout' may have been committed after one of its locks was lost");
@@ -174,10 +174,29 @@ class KeptLocksTests {
 
 	@Test
 	void lossInARolledBackTransactionLogsNoWarning(CapturedOutput output) {
-		lost("a");
+		endCall(lost("a"));
 		this.locks.release(true);
 		assertThat(output).doesNotContain("may have been committed");
 		assertThat(this.registry.held()).isEmpty();
+	}
+
+	@Test
+	void leaseOfUnfinishedWorkIsReleasedByItsCall() {
+		LockLease lease = acquire("a");
+		this.locks.keep(lease);
+		this.locks.release(false);
+		assertThat(lease.isValid()).isTrue();
+		this.locks.release(lease);
+		assertThat(this.store.size()).isZero();
+	}
+
+	private void keepAfterItsCall(LockLease lease) {
+		this.locks.keep(lease);
+		this.locks.release(lease);
+	}
+
+	private void endCall(LockLease lost) {
+		assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> this.locks.release(lost));
 	}
 
 	private LockLease acquire(String key) {

@@ -24,6 +24,8 @@ import kotlinx.coroutines.flow.Flow
 import kotlinx.coroutines.flow.flow
 import kotlinx.coroutines.flow.flowOf
 import kotlinx.coroutines.withContext
+import reactor.core.publisher.Mono
+import java.util.concurrent.CompletableFuture
 import java.util.concurrent.atomic.AtomicInteger
 
 @JvmInline
@@ -50,6 +52,18 @@ open class CoroutinePayments {
 
 	@DistributedLock(name = "orders", key = "#id", waitTime = "0")
 	open fun blocking(id: String): Long = LockContext.current().token()
+
+	@DistributedLock(name = "orders", key = "#id", waitTime = "1m")
+	open fun patient(id: String): Long = LockContext.current().token()
+
+	@DistributedLock(name = "orders", key = "#id", waitTime = "0")
+	open fun mono(id: String): Mono<String> = Mono.just(id)
+
+	@DistributedLock(name = "orders", key = "#id")
+	open fun future(id: String, work: CompletableFuture<Unit>): CompletableFuture<Unit> = work
+
+	/** Has no advice, but is called through the proxy. */
+	open suspend fun unlocked(body: () -> Unit) = body()
 
 	@DistributedLock(name = "orders", key = "#id")
 	open suspend fun tokenOnEachThread(id: String): List<Long> {
@@ -95,6 +109,21 @@ open class CoroutinePayments {
 
 	@DistributedLock(name = "lost")
 	open suspend fun lostAndThrown(): String = untilLost()
+
+	@DistributedLock(name = "lost")
+	open suspend fun lostAfter(body: () -> Unit): String {
+		body()
+		return untilLost()
+	}
+
+	@DistributedLock(name = "lost")
+	open fun lostLines(stopped: () -> Unit): Flow<String> = flow {
+		try {
+			while (true) emit(untilLost())
+		} finally {
+			stopped()
+		}
+	}
 
 	private suspend fun untilLost(): String {
 		while (LockContext.current().isValid) {

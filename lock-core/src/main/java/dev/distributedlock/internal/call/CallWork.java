@@ -1,0 +1,323 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.internal.call;
+
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+import dev.distributedlock.LockLease;
+import dev.distributedlock.internal.concurrent.Futures;
+import dev.distributedlock.internal.concurrent.Timeline;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The work of one call of a publisher or a coroutine, which keeps the call's locks until
+ * all of it has ended. Thread-safe.
+ */
+/*-
+ * A result does not prove that the work has ended. Whoever cancels a publisher or one of
+ * Spring's coroutines, including a timeout within the call, does not wait for it. What can
+ * continue after that is registered as a Part: coroutines, reactive transactions, and nested
+ * locked calls. A part is awaited once it has been abandoned. Otherwise it is background work
+ * that the call has started on purpose, and that may never end.
+ */
+public final class CallWork {
+
+	/**
+	 * How long a result waits for the release. Canceled work usually ends within this
+	 * time, and a timeout within the call must still limit its duration.
+	 */
+	private static final Duration RESULT_DELAY = Duration.ofMillis(100);
+
+	/**
+	 * How long a cancellation may take to reach a part. Each conversion between a flow
+	 * and a publisher passes it on asynchronously.
+	 */
+	private static final Duration CANCELLATION_DELAY = Duration.ofSeconds(1);
+
+	private static final Duration UNLIMITED = ChronoUnit.FOREVER.getDuration();
+
+	/** How often a limit is checked. The end of a transaction is not always reported. */
+	private static final Duration RECHECK = Duration.ofMillis(100);
+
+	/** The transactions whose call is not known. Whoever ends one keeps it reachable. */
+	private static final Set<Part> UNOWNED = Collections
+		.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+	private static final AtomicLong UNOWNED_COUNT = new AtomicLong();
+
+	private final List<LockLease> own;
+
+	private final List<LockLease> leases;
+
+	private final Set<Part> parts = ConcurrentHashMap.newKeySet();
+
+	private final @Nullable Part ofEnclosing;
+
+	private final long earlierUnowned = UNOWNED_COUNT.get();
+
+	private volatile long lastUnowned;
+
+	private volatile @Nullable BooleanSupplier unconfinedLoop;
+
+	private volatile BooleanSupplier abandoned = () -> false;
+
+	private volatile boolean cutShort;
+
+	private volatile boolean canceled;
+
+	private volatile boolean lost;
+
+	/**
+	 * Begins the work of a call, which must then be {@linkplain #end ended}.
+	 * @param own the leases of the call, innermost first
+	 * @param around the leases of the enclosing calls, innermost first
+	 * @param enclosing the innermost of these calls, if there is one
+	 */
+	public CallWork(List<LockLease> own, List<LockLease> around, @Nullable CallWork enclosing) {
+		List<LockLease> all = new ArrayList<>(own);
+		all.addAll(around);
+		this.own = own;
+		this.leases = List.copyOf(all);
+		this.unconfinedLoop = (enclosing != null) ? enclosing.unconfinedLoop : null;
+		this.ofEnclosing = (enclosing != null) ? enclosing.begin(() -> this.abandoned.getAsBoolean()) : null;
+	}
+
+	/**
+	 * Returns the leases that the work may use.
+	 * @return those of the call and of the enclosing calls, innermost first
+	 */
+	public List<LockLease> leases() {
+		return this.leases;
+	}
+
+	/**
+	 * Records that the call is a coroutine, which the threads of nested calls resume.
+	 * @param unconfinedLoop whether the current thread is running unconfined coroutines
+	 */
+	public void runsAsCoroutine(BooleanSupplier unconfinedLoop) {
+		this.unconfinedLoop = unconfinedLoop;
+	}
+
+	@Nullable BooleanSupplier unconfinedLoop() {
+		return this.unconfinedLoop;
+	}
+
+	/**
+	 * Registers a part of the work.
+	 * @param abandoned whether the call has stopped waiting for it; must not block
+	 * @return the part, which must be ended
+	 */
+	public Part begin(BooleanSupplier abandoned) {
+		return new Part(this.parts, 0, () -> {
+			if (abandoned.getAsBoolean()) {
+				return UNLIMITED;
+			}
+			return this.canceled ? CANCELLATION_DELAY : Duration.ZERO;
+		});
+	}
+
+	/**
+	 * Registers a transaction.
+	 * @param owner the call that has begun it. If that is not known, each call that was
+	 * running awaits it if that call is canceled
+	 * @param limit how long it is awaited in its current state, zero for not at all; must
+	 * not block
+	 * @return the part
+	 */
+	public static Part beginTransaction(@Nullable CallWork owner, Supplier<Duration> limit) {
+		return (owner != null) ? new Part(owner.parts, 0, limit)
+				: new Part(UNOWNED, UNOWNED_COUNT.incrementAndGet(), limit);
+	}
+
+	/** Records that the caller has stopped waiting, although the work continues. */
+	public void abandon() {
+		abandonIf(() -> true);
+	}
+
+	/**
+	 * Does the same for a caller that does not notify the call.
+	 * @param callerHasLeft whether the caller has stopped waiting; must not block
+	 */
+	public void abandonIf(BooleanSupplier callerHasLeft) {
+		this.abandoned = callerHasLeft;
+	}
+
+	/** Records that some of the work was canceled, perhaps by the call itself. */
+	public void cutShort() {
+		this.cutShort = true;
+	}
+
+	/**
+	 * Returns whether any of the work was canceled.
+	 * @return {@code true} if it was
+	 */
+	public boolean isCutShort() {
+		return this.cutShort;
+	}
+
+	/** Records that the caller has canceled all of the work. */
+	public void cancel() {
+		this.canceled = true;
+		cutShort();
+		abandon();
+	}
+
+	/**
+	 * Records that the library cancels the work. The caller has not asked for that, so it
+	 * gets the failure only after the work has ended and was rolled back.
+	 */
+	public void cancelAfterLoss() {
+		this.lost = true;
+		cancel();
+	}
+
+	/**
+	 * Ends the call, and releases its locks as soon as no part is awaited.
+	 * @param release releases the locks
+	 * @return the stage of the release. If that is delayed, the stage completes earlier,
+	 * and exceptionally if a lock has been lost
+	 */
+	public CompletionStage<Void> end(Supplier<CompletionStage<Void>> release) {
+		abandon();
+		this.lastUnowned = UNOWNED_COUNT.get();
+		if (awaitedParts().isEmpty()) {
+			return releaseNow(release);
+		}
+		CompletableFuture<Void> result = new CompletableFuture<>();
+		Runnable stopDelay = this.lost ? Timeline.NO_TASK : schedule(RESULT_DELAY, () -> reportLoss(result));
+		afterParts(() -> {
+			stopDelay.run();
+			releaseNow(release).whenComplete((done, failure) -> {
+				if (failure != null) {
+					result.completeExceptionally(Futures.unwrapCompletion(failure));
+				}
+				result.complete(null);
+			});
+		});
+		return result;
+	}
+
+	private CompletionStage<Void> releaseNow(Supplier<CompletionStage<Void>> release) {
+		if (this.ofEnclosing != null) {
+			this.ofEnclosing.end();
+		}
+		return release.get();
+	}
+
+	private void reportLoss(CompletableFuture<Void> result) {
+		try {
+			this.own.forEach(LockLosses::ensureNotLost);
+			result.complete(null);
+		}
+		catch (RuntimeException ex) {
+			result.completeExceptionally(ex);
+		}
+	}
+
+	// A part may abandon further ones while it ends.
+	private void afterParts(Runnable action) {
+		List<Part> awaited = awaitedParts();
+		if (awaited.isEmpty()) {
+			action.run();
+			return;
+		}
+		awaited.forEach((part) -> enforceLimit(part, Duration.ZERO));
+		// The thread that ends a part is still inside a transaction manager or a job.
+		var ignored = CompletableFuture
+			.allOf(awaited.stream().map((part) -> part.ended).toArray(CompletableFuture[]::new))
+			.thenRun(() -> schedule(Duration.ZERO, () -> afterParts(action)));
+	}
+
+	private List<Part> awaitedParts() {
+		List<Part> awaited = new ArrayList<>(this.parts);
+		if (this.canceled) {
+			synchronized (UNOWNED) {
+				UNOWNED.stream()
+					.filter((part) -> part.number > this.earlierUnowned && part.number <= this.lastUnowned)
+					.forEach(awaited::add);
+			}
+		}
+		awaited.removeIf((part) -> part.limit.get().isZero());
+		return awaited;
+	}
+
+	private void enforceLimit(Part part, Duration waited) {
+		Duration limit = part.limit.get();
+		if (waited.compareTo(limit) >= 0) {
+			if (limit.compareTo(CANCELLATION_DELAY) > 0) {
+				warnOfUnfinishedTransaction(limit);
+			}
+			part.end();
+		}
+		else if (!limit.equals(UNLIMITED)) {
+			var ignored = part.ended.thenRun(schedule(RECHECK, () -> enforceLimit(part, waited.plus(RECHECK))));
+		}
+	}
+
+	private void warnOfUnfinishedTransaction(Duration limit) {
+		LoggerFactory.getLogger(CallWork.class)
+			.warn("Lock '{}' is released although a reactive transaction that its canceled call may have begun has "
+					+ "not completed within {} seconds. Next step: look for a commit that hangs, or a transaction that "
+					+ "is neither committed nor rolled back after a cancellation", this.own.get(0).name(),
+					limit.toSeconds());
+	}
+
+	private Runnable schedule(Duration delay, Runnable task) {
+		return LeaseHooks.of(this.own.get(0)).schedule(delay, task);
+	}
+
+	/** Something that can continue after the call that began it has its result. */
+	public static final class Part {
+
+		private final Set<Part> running;
+
+		/** Its position among the unowned parts. */
+		private final long number;
+
+		/** How long it is awaited in its current state. */
+		private final Supplier<Duration> limit;
+
+		private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+		private Part(Set<Part> running, long number, Supplier<Duration> limit) {
+			this.running = running;
+			this.number = number;
+			this.limit = limit;
+			running.add(this);
+		}
+
+		/** Records that it has ended. Further calls have no effect. */
+		public void end() {
+			this.running.remove(this);
+			this.ended.complete(null);
+		}
+
+	}
+
+}

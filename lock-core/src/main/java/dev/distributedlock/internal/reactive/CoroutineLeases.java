@@ -1,0 +1,210 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.internal.reactive;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
+
+import dev.distributedlock.LockContext;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.internal.call.CallContext;
+import dev.distributedlock.internal.call.CallWork;
+import kotlin.Unit;
+import kotlin.coroutines.AbstractCoroutineContextElement;
+import kotlin.coroutines.ContinuationInterceptor;
+import kotlin.coroutines.CoroutineContext;
+import kotlinx.coroutines.CoroutineDispatcher;
+import kotlinx.coroutines.Job;
+import kotlinx.coroutines.ThreadContextElement;
+import kotlinx.coroutines.reactor.ReactorContext;
+import org.jspecify.annotations.Nullable;
+import reactor.util.context.Context;
+
+/**
+ * The locked call that a coroutine belongs to, for the annotation and for
+ * {@code withLock}. While the coroutine runs on a thread, the {@link LockContext} of that
+ * thread contains its leases. Child coroutines inherit it, and so do those that Spring's
+ * proxies start.
+ */
+// Spring runs a proxied suspending function as a coroutine without a parent, which a
+// canceled caller does not await. Each coroutine is therefore registered as a part of the
+// work before its first line runs. One that is canceled earlier never runs.
+public final class CoroutineLeases extends AbstractCoroutineContextElement
+		implements ThreadContextElement<LockContext.Scope> {
+
+	private static final CoroutineContext.Key<CoroutineLeases> KEY = new CoroutineContext.Key<>() {
+	};
+
+	private static final boolean REACTOR_IS_PRESENT = isPresent("kotlinx.coroutines.reactor.ReactorContext");
+
+	private final CallWork work;
+
+	private final Set<Job> registered = ConcurrentHashMap.newKeySet();
+
+	/**
+	 * Creates the element for the coroutines of a call.
+	 * @param work the call
+	 */
+	public CoroutineLeases(CallWork work) {
+		super(KEY);
+		this.work = work;
+		work.runsAsCoroutine(UnconfinedLoop::isRunning);
+	}
+
+	private static boolean isPresent(String type) {
+		try {
+			Class.forName(type, /* initialize= */ false, CoroutineLeases.class.getClassLoader());
+			return true;
+		}
+		catch (ClassNotFoundException | LinkageError ex) {
+			return false;
+		}
+	}
+
+	/**
+	 * Returns what a coroutine must add to its context to run as a call. The publishers
+	 * that it awaits then share the locks as well.
+	 * @param context the context of the coroutine
+	 * @param work the call
+	 * @return the elements to add
+	 */
+	public static CoroutineContext elementsFor(CoroutineContext context, CallWork work) {
+		CoroutineLeases element = new CoroutineLeases(work);
+		return REACTOR_IS_PRESENT ? element.plus(Reactor.with(context, work)) : element;
+	}
+
+	/**
+	 * Returns the leases that a coroutine shares, which may come from a locked publisher.
+	 * @param context the context of the coroutine
+	 * @return the leases, innermost first
+	 */
+	public static List<LockLease> leasesIn(CoroutineContext context) {
+		CoroutineLeases element = context.get(KEY);
+		Set<LockLease> all = new LinkedHashSet<>(REACTOR_IS_PRESENT ? Reactor.leases(context) : List.of());
+		all.addAll((element != null) ? element.work.leases() : List.of());
+		return List.copyOf(all);
+	}
+
+	/**
+	 * Returns the innermost locked call that a coroutine belongs to.
+	 * @param context the context of the coroutine
+	 * @return the call, or {@code null} if there is none
+	 */
+	public static @Nullable CallWork workIn(CoroutineContext context) {
+		CoroutineLeases element = context.get(KEY);
+		CallWork ofReactor = REACTOR_IS_PRESENT ? Reactor.work(context) : null;
+		return (ofReactor != null || element == null) ? ofReactor : element.work;
+	}
+
+	/**
+	 * Returns the element that a coroutine lacks, because it was started as a publisher.
+	 * That keeps the Reactor context of a call, but drops all other elements.
+	 * @param context the context of the coroutine
+	 * @return the element, or {@code null} if nothing is missing
+	 */
+	public static @Nullable CoroutineLeases missingFrom(CoroutineContext context) {
+		CoroutineLeases element = context.get(KEY);
+		CallWork work = workIn(context);
+		return (work == null || (element != null && element.work == work)) ? null : new CoroutineLeases(work);
+	}
+
+	/**
+	 * Lets a coroutine request a lock. It may have been resumed on the thread of a
+	 * holder, whose leases are hidden.
+	 * @param context the context of the coroutine
+	 * @return a scope that must be closed by the current thread, before it suspends
+	 */
+	public static LockContext.Scope enterCaller(CoroutineContext context) {
+		return CallContext.runCoroutine(leasesIn(context), workIn(context), isUnconfined(context),
+				UnconfinedLoop::isRunning);
+	}
+
+	/**
+	 * Returns whether a coroutine runs on any thread that resumes it.
+	 * @param context the context of the coroutine
+	 * @return {@code true} for {@code Dispatchers.Unconfined} and its like
+	 */
+	public static boolean isUnconfined(CoroutineContext context) {
+		return context.get(ContinuationInterceptor.Key) instanceof CoroutineDispatcher dispatcher
+				&& !dispatcher.isDispatchNeeded(context);
+	}
+
+	/**
+	 * Runs code of the call outside its coroutines, such as the advice that starts them.
+	 * @param context the context of these coroutines
+	 * @return a scope that must be closed by the current thread
+	 */
+	public LockContext.Scope enter(CoroutineContext context) {
+		return CallContext.runCoroutine(this.work.leases(), this.work, isUnconfined(context),
+				UnconfinedLoop::isRunning);
+	}
+
+	/**
+	 * Makes a coroutine part of the call's work, unless it already is.
+	 * @param context the context of the coroutine
+	 */
+	public void register(CoroutineContext context) {
+		Job job = context.get(Job.Key);
+		if (job != null && this.registered.add(job)) {
+			CallWork.Part part = this.work.begin(job::isCancelled);
+			job.invokeOnCompletion((cause) -> {
+				if (cause instanceof CancellationException) {
+					this.work.cutShort();
+				}
+				this.registered.remove(job);
+				part.end();
+				return Unit.INSTANCE;
+			});
+		}
+	}
+
+	@Override
+	public LockContext.Scope updateThreadContext(CoroutineContext context) {
+		register(context);
+		return enter(context);
+	}
+
+	@Override
+	public void restoreThreadContext(CoroutineContext context, LockContext.Scope scope) {
+		scope.close();
+	}
+
+	/** Separate, because {@code withLock} does not need Reactor. */
+	private static final class Reactor {
+
+		static List<LockLease> leases(CoroutineContext context) {
+			return ReactorLeases.leases(of(context));
+		}
+
+		static @Nullable CallWork work(CoroutineContext context) {
+			return ReactorLeases.work(of(context));
+		}
+
+		static CoroutineContext with(CoroutineContext context, CallWork work) {
+			return new ReactorContext(ReactorLeases.put(of(context), work.leases(), work));
+		}
+
+		private static Context of(CoroutineContext context) {
+			ReactorContext element = context.get(ReactorContext.Key);
+			return (element != null) ? element.getContext() : Context.empty();
+		}
+
+	}
+
+}

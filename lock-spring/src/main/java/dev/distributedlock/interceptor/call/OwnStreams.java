@@ -1,0 +1,88 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.interceptor.call;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+
+import dev.distributedlock.LockContext;
+import reactor.core.CoreSubscriber;
+import reactor.core.Scannable;
+import reactor.core.Scannable.Attr;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.FluxOperator;
+
+/**
+ * Finds the locked streams whose element a call processes, even if its caller has
+ * switched threads since. A call that would be skipped because of one of them fails
+ * instead. Other calls fail anyway, so they are spared the search.
+ */
+// Such a call is subscribed to by an operator, such as concatMap, whose source leads to
+// the stream. A stream that is only another inner publisher of that operator is
+// unrelated.
+final class OwnStreams {
+
+	/** The attribute of a locked stream's subscription. */
+	static final Attr<CallerBoundary> BOUNDARY = new Attr<>(null) {
+	};
+
+	private OwnStreams() {
+	}
+
+	/** Returns a call that is subscribed to as if within a signal of these streams. */
+	static Flux<Object> noticedBy(Flux<Object> call) {
+		return new FluxOperator<Object, Object>(call) {
+
+			@Override
+			public void subscribe(CoreSubscriber<? super Object> subscriber) {
+				within(feeding(Scannable.from(subscriber)), () -> this.source.subscribe(subscriber));
+			}
+
+		};
+	}
+
+	/** Runs code as if within a signal of each stream. */
+	static void within(List<CallerBoundary> streams, Runnable code) {
+		if (streams.isEmpty()) {
+			code.run();
+			return;
+		}
+		try (LockContext.Scope scope = streams.get(0).enterCaller()) {
+			within(streams.subList(1, streams.size()), code);
+		}
+	}
+
+	private static List<CallerBoundary> feeding(Scannable subscriber) {
+		List<CallerBoundary> streams = new ArrayList<>();
+		Set<Scannable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+		// The search ends at an enclosing locked call, whose locks this one shares.
+		for (Scannable operator = subscriber; operator != null && operator.scan(BOUNDARY) == null
+				&& seen.add(operator); operator = operator.scan(Attr.ACTUAL)) {
+			for (Scannable source = operator.scan(Attr.PARENT); source != null
+					&& seen.add(source); source = source.scan(Attr.PARENT)) {
+				CallerBoundary stream = source.scan(BOUNDARY);
+				if (stream != null && stream.isRunning()) {
+					streams.add(stream);
+				}
+			}
+		}
+		return streams;
+	}
+
+}

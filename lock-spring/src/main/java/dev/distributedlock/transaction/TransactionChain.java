@@ -1,0 +1,81 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.transaction;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.interceptor.call.ReactiveLockTransactions.Active;
+import dev.distributedlock.internal.call.HeldLeases;
+import dev.distributedlock.internal.call.KeptLeases;
+import dev.distributedlock.internal.hook.LockTransactions.Release;
+
+import org.springframework.transaction.reactive.TransactionContext;
+import org.springframework.transaction.reactive.TransactionSynchronization;
+import org.springframework.transaction.reactive.TransactionSynchronizationManager;
+
+/**
+ * The locks of a reactive transaction and of those that it has suspended. A call may have
+ * a turn under any of them, as it may on a thread. By itself, a chain keeps no further
+ * locks, which is what a call needs while all transactions are suspended.
+ */
+final class TransactionChain implements KeptLeases, Active {
+
+	private final List<KeptLocks> transactions = new CopyOnWriteArrayList<>();
+
+	/**
+	 * Returns the locks that the running transaction keeps, and registers their release
+	 * if necessary. Parallel calls get the same instance.
+	 */
+	synchronized KeptLocks ofCurrentTransaction(TransactionContext context, LossCheck losses) {
+		// The manager would copy and sort the synchronizations for each call.
+		for (TransactionSynchronization known : Objects.requireNonNull(context.getSynchronizations())) {
+			if (known instanceof ReactiveKeptLocks kept) {
+				return kept.locks();
+			}
+		}
+		TransactionSynchronizationManager transaction = new TransactionSynchronizationManager(context);
+		KeptLocks locks = new KeptLocks(losses, transaction.getCurrentTransactionName());
+		transaction
+			.registerSynchronization(new ReactiveKeptLocks(locks, context, () -> this.transactions.remove(locks)));
+		this.transactions.add(locks);
+		return locks;
+	}
+
+	@Override
+	public List<LockLease> of(LockKey key) {
+		return this.transactions.stream().flatMap((locks) -> locks.leases(key).stream()).toList();
+	}
+
+	@Override
+	public KeptLeases kept() {
+		return this;
+	}
+
+	@Override
+	public HeldLeases held() {
+		return this.transactions.stream().map(KeptLocks::held).reduce(HeldLeases.NONE, HeldLeases::and);
+	}
+
+	@Override
+	public Release join(List<LockLease> leases) {
+		return Release.AT_ONCE;
+	}
+
+}
