@@ -21,6 +21,12 @@ s#jetty-ee11#jetty-ee10#
 /\b(Proxyable|ProxyType)\b/d
 /[cC]ontext([(][)])?[.](pause|restart)[(][)];/d
 
+# Kotlin 1.9 cannot read lock-kotlin, so the generated programs do without withLock.
+s#(<artifactId>)lock-kotlin(</artifactId> <!-- withLock -->)#\1lock-core\2#
+s#(HAS_WITH_LOCK = )true#\1false#
+/^import dev[.]distributedlock[.]kotlin[.]withLock$/d
+s#else withLock[(]requests.*#else error("withLock is not available")#
+
 # Spring Boot 3 has no properties for a master with replicas.
 s#, "(spring[.]data[.]redis[.])?masterreplica[.]nodes=[^"]*"( [}]|,$)#\2#
 

@@ -1,0 +1,27 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.programs
+
+import dev.distributedlock.LockRegistry
+import dev.distributedlock.LockRequest
+import dev.distributedlock.kotlin.withLock
+
+// The only use of lock-kotlin. The tests for Spring Boot 3.5 remove it, because Kotlin 1.9 cannot read that module.
+internal const val HAS_WITH_LOCK = true
+
+internal suspend fun LockRegistry.withAll(requests: List<LockRequest>, body: suspend () -> Unit) {
+	if (requests.isEmpty()) body() else withLock(requests.first()) { withAll(requests.drop(1), body) }
+}
