@@ -131,6 +131,7 @@ nav:
   - Internals:
       - internals/design.md
       - internals/engine.md
+      - internals/holders.md
       - internals/recovery.md
       - internals/writing-a-store.md
       - internals/model/README.md
