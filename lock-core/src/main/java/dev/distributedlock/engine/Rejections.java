@@ -139,8 +139,8 @@ final class Rejections {
 			case STREAM -> "the Flux or Flow whose element this caller is processing: it would wait for itself. "
 					+ "Collect the elements first, with collectList() or toList(), or make both calls inside "
 					+ "one method that has this lock";
-			case RUN_BLOCKING -> "the coroutine that has called runBlocking, which is a separate caller: it would "
-					+ "wait for itself. Make the functions in between suspending, and remove runBlocking";
+			case RUN_BLOCKING -> "the code that has called runBlocking, which is a separate caller: it would wait for "
+					+ "itself. Make the functions in between suspending, and remove runBlocking";
 			case RESUMED -> "a call that has resumed this unconfined coroutine on its own thread: blocking that "
 					+ "thread would stop the holder. Make the call in withContext(Dispatchers.IO), or call a "
 					+ "suspending function";

@@ -33,6 +33,9 @@ public final class NestedFailure extends Exception {
 	/** Whether the outermost call that it has left so far was rolled back. */
 	private volatile boolean rolledBack;
 
+	/** Whether an inner call was not. It may have written in another transaction. */
+	private volatile boolean innerWork;
+
 	private NestedFailure() {
 		super("Not retryable: the enclosing locked call had already begun", /* cause= */ null,
 				/* enableSuppression= */ false, /* writableStackTrace= */ false);
@@ -52,8 +55,7 @@ public final class NestedFailure extends Exception {
 	 * @param failure the exception
 	 */
 	public static void mark(Throwable failure) {
-		of(failure).ifPresentOrElse((marker) -> marker.rolledBack = false,
-				() -> failure.addSuppressed(new NestedFailure()));
+		of(failure).ifPresentOrElse(NestedFailure::leaveAnotherCall, () -> failure.addSuppressed(new NestedFailure()));
 	}
 
 	/**
@@ -72,7 +74,14 @@ public final class NestedFailure extends Exception {
 	 * @return {@code false} if it is not marked, or the work was rolled back
 	 */
 	public static boolean followsWork(Throwable failure) {
-		return of(failure).filter((marker) -> !marker.rolledBack).isPresent();
+		return of(failure).filter((marker) -> !marker.rolledBack || marker.innerWork).isPresent();
+	}
+
+	private void leaveAnotherCall() {
+		if (!this.rolledBack) {
+			this.innerWork = true;
+		}
+		this.rolledBack = false;
 	}
 
 	private static Optional<NestedFailure> of(Throwable failure) {

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.function.BooleanSupplier;
 
 import dev.distributedlock.internal.call.CallContext;
 import dev.distributedlock.internal.call.CallWork;
@@ -37,7 +38,7 @@ import org.springframework.transaction.TransactionExecutionListener;
  * subscribes to it. That thread knows its call in a coroutine, and at the start of a publisher.
  *
  * After a publisher has switched threads, it does not. Such a transaction may belong to any call
- * that was running when it began, so each of these waits for its commit if the call is canceled.
+ * that was running when it began, so each of these waits for its commit if it is cut short.
  * None waits for it before that: it may belong to a caller that is waiting for the lock.
  */
 final class ReactiveCommits implements TransactionExecutionListener {
@@ -95,6 +96,8 @@ final class ReactiveCommits implements TransactionExecutionListener {
 
 		private final @Nullable CallWork work;
 
+		private final BooleanSupplier cutShort;
+
 		private volatile CallWork.@Nullable Part part;
 
 		private volatile boolean committing;
@@ -102,6 +105,7 @@ final class ReactiveCommits implements TransactionExecutionListener {
 		Running(TransactionExecution transaction, @Nullable CallWork work) {
 			this.transaction = new WeakReference<>(transaction);
 			this.work = work;
+			this.cutShort = (work != null) ? work.cutShortFromNow() : () -> false;
 		}
 
 		void begin() {
@@ -118,7 +122,7 @@ final class ReactiveCommits implements TransactionExecutionListener {
 				return COMMIT;
 			}
 			// The callbacks before a commit cannot be canceled either.
-			return (this.work != null && this.work.isCutShort()) ? BEFORE_COMMIT : Duration.ZERO;
+			return this.cutShort.getAsBoolean() ? BEFORE_COMMIT : Duration.ZERO;
 		}
 
 	}

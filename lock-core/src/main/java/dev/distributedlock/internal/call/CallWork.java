@@ -25,6 +25,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -87,7 +88,8 @@ public final class CallWork {
 
 	private volatile BooleanSupplier abandoned = () -> false;
 
-	private volatile boolean cutShort;
+	/** How often some of the work was canceled. */
+	private final AtomicInteger cuts = new AtomicInteger();
 
 	private volatile boolean canceled;
 
@@ -114,6 +116,10 @@ public final class CallWork {
 	 */
 	public List<LockLease> leases() {
 		return this.leases;
+	}
+
+	int ownLeases() {
+		return this.own.size();
 	}
 
 	/**
@@ -145,7 +151,7 @@ public final class CallWork {
 	/**
 	 * Registers a transaction.
 	 * @param owner the call that has begun it. If that is not known, each call that was
-	 * running awaits it if that call is canceled
+	 * running awaits it if that call is cut short
 	 * @param limit how long it is awaited in its current state, zero for not at all; must
 	 * not block
 	 * @return the part
@@ -168,17 +174,29 @@ public final class CallWork {
 		this.abandoned = callerHasLeft;
 	}
 
-	/** Records that some of the work was canceled, perhaps by the call itself. */
+	/**
+	 * Records that some of the work may have been canceled by the call itself, as by a
+	 * timeout or by the failure of another branch.
+	 */
 	public void cutShort() {
-		this.cutShort = true;
+		this.cuts.incrementAndGet();
 	}
 
 	/**
-	 * Returns whether any of the work was canceled.
+	 * Returns a test of whether any work has been canceled from now on.
+	 * @return the test
+	 */
+	public BooleanSupplier cutShortFromNow() {
+		int earlier = this.cuts.get();
+		return () -> this.cuts.get() != earlier;
+	}
+
+	/**
+	 * Returns whether all of the work was canceled.
 	 * @return {@code true} if it was
 	 */
-	public boolean isCutShort() {
-		return this.cutShort;
+	public boolean isCanceled() {
+		return this.canceled;
 	}
 
 	/** Records that the caller has canceled all of the work. */
@@ -256,7 +274,7 @@ public final class CallWork {
 
 	private List<Part> awaitedParts() {
 		List<Part> awaited = new ArrayList<>(this.parts);
-		if (this.canceled) {
+		if (this.cuts.get() > 0) {
 			synchronized (UNOWNED) {
 				UNOWNED.stream()
 					.filter((part) -> part.number > this.earlierUnowned && part.number <= this.lastUnowned)

@@ -41,6 +41,11 @@ sealed interface Frame {
 		return null;
 	}
 
+	/** Returns how many of its innermost leases those coroutines share. */
+	default int leasesOfLoop() {
+		return 0;
+	}
+
 	/**
 	 * The start of a locked publisher, which its caller has begun.
 	 *
@@ -56,6 +61,12 @@ sealed interface Frame {
 		@Override
 		public @Nullable BooleanSupplier unconfinedLoop() {
 			return this.work.unconfinedLoop();
+		}
+
+		// Its body may be a flow, whoever calls it.
+		@Override
+		public int leasesOfLoop() {
+			return this.work.ownLeases();
 		}
 
 	}

@@ -77,6 +77,19 @@ public final class LeaseGroup implements LockLeases {
 	}
 
 	/**
+	 * Returns the loss of one of the leases. A lease that was closed is not lost.
+	 * @return the exception, or {@code null} if none was lost
+	 */
+	public @Nullable LockLostException loss() {
+		LockLostException loss = null;
+		// Not a stream, because this runs for each element of a locked publisher.
+		for (int i = 0; loss == null && i < this.leases.size(); i++) {
+			loss = LockLosses.lossOf(this.leases.get(i));
+		}
+		return loss;
+	}
+
+	/**
 	 * Returns the same leases with a different release strategy.
 	 * @param release how to release each of them
 	 * @return the leases

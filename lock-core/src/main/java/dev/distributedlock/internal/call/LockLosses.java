@@ -67,13 +67,30 @@ public final class LockLosses {
 	 * @throws LockLostException if it was lost
 	 */
 	public static void ensureNotLost(LockLease lease) {
-		if (!lease.isValid()) {
-			try {
+		LockLostException loss = lossOf(lease);
+		if (loss != null) {
+			throw loss;
+		}
+	}
+
+	/**
+	 * Does the same as {@link #ensureNotLost}, and returns the exception.
+	 * @param lease the lease
+	 * @return the exception, or {@code null} if it was not lost
+	 */
+	public static @Nullable LockLostException lossOf(LockLease lease) {
+		try {
+			if (!lease.isValid()) {
 				lease.ensureValid();
 			}
-			catch (IllegalStateException ex) {
-				// Closed by its holder: released, not lost.
-			}
+			return null;
+		}
+		catch (LockLostException ex) {
+			return ex;
+		}
+		catch (IllegalStateException ex) {
+			// Closed by its holder: released, not lost.
+			return null;
 		}
 	}
 

@@ -30,22 +30,15 @@ public enum Requester {
 	ASYNC_METHOD,
 
 	/**
-	 * Kotlin's {@code withLock}. Another coroutine of its thread may have acquired a
-	 * lease and then suspended.
-	 */
-	WITH_LOCK,
-
-	/**
-	 * {@link LockRegistry#acquireAsync}, whose work may run in parallel with whatever its
-	 * thread does.
+	 * {@link LockRegistry#acquireAsync}, and Kotlin's {@code withLock}, which uses it.
+	 * Its work may run in parallel with whatever its thread does.
 	 */
 	DETACHED;
 
 	boolean mayUse(LeaseState state) {
 		return switch (state) {
 			case ATTACHED, ASYNC_CALL, COROUTINE -> true;
-			case BLOCKING_CALL, KEPT -> this != DETACHED;
-			case ACQUIRED -> this == BLOCKING || this == ASYNC_METHOD;
+			case ACQUIRED, BLOCKING_CALL, KEPT -> this != DETACHED;
 			case HIDDEN -> false;
 		};
 	}

@@ -86,7 +86,7 @@ final class ThreadLeases {
 
 	/** Returns the state of an entry for the code that runs now. */
 	private LeaseState stateOf(Entry entry, boolean inLoop) {
-		if (entry.removed || (inLoop && !entry.addedInLoop)) {
+		if (entry.removed || (inLoop && !entry.sharedWithLoop)) {
 			return LeaseState.HIDDEN;
 		}
 		for (OpenFrame open = this.frame; open != null && open.number > entry.earlierFrames; open = open.outer) {
@@ -184,6 +184,7 @@ final class ThreadLeases {
 				// A lease that this call has attached again is not a forgotten one.
 				usable.replaceAll((known) -> (known.lease().token() == entry.lease.token())
 						? new Usable(known.lease(), state) : known);
+				own = (own != null) ? own : ownHolder(entry, requester, inLoop);
 			}
 			else if (own == null && state == LeaseState.HIDDEN) {
 				own = ownHolder(entry, requester, inLoop);
@@ -207,20 +208,22 @@ final class ThreadLeases {
 		return null;
 	}
 
-	/** Returns the holder of an entry that a coroutine hides, if it waits for that. */
-	private @Nullable OwnHolder ownHolder(Entry hidden, Requester requester, boolean inLoop) {
+	/**
+	 * Returns the holder of an entry that a coroutine cannot use, if it waits for that.
+	 */
+	private @Nullable OwnHolder ownHolder(Entry entry, Requester requester, boolean inLoop) {
 		OpenFrame innermost = this.frame;
 		if (innermost == null) {
 			return null;
 		}
-		BooleanSupplier onTheStack = () -> !hidden.removed;
+		BooleanSupplier onTheStack = () -> !entry.removed;
 		if (innermost.isCurrent(inLoop) && innermost.frame instanceof Frame.Coroutine coroutine
 				&& !coroutine.unconfined()) {
-			return new OwnHolder(hidden.lease, Relation.RUN_BLOCKING, onTheStack);
+			return new OwnHolder(entry.lease, Relation.RUN_BLOCKING, onTheStack);
 		}
 		boolean mayHaveEnded = innermost.loopHost != null && innermost.loopHost.continuedInLoop;
 		return (requester == Requester.BLOCKING && !mayHaveEnded)
-				? new OwnHolder(hidden.lease, Relation.RESUMED, onTheStack) : null;
+				? new OwnHolder(entry.lease, Relation.RESUMED, onTheStack) : null;
 	}
 
 	/** Returns the asynchronous call whose code runs now, if it is known. */
@@ -268,7 +271,7 @@ final class ThreadLeases {
 		try {
 			changed(innermostMdc());
 			for (int i = leases.size() - 1; i >= 0; i--) {
-				open.entries.add(add(leases.get(i), state, open.inLoop));
+				open.entries.add(add(leases.get(i), state, open.inLoop || i < frame.leasesOfLoop()));
 			}
 			opened = true;
 			return open;
@@ -328,7 +331,7 @@ final class ThreadLeases {
 
 		OpenFrame(Frame frame, int leases) {
 			this.frame = frame;
-			this.entries = new ArrayList<>(leases);
+			this.entries = (leases > 0) ? new ArrayList<>(leases) : List.of();
 			OpenFrame host = (this.outer != null) ? this.outer.loopHost : null;
 			if (host != null) {
 				host.continuedInLoop |= this.inLoop;
@@ -379,14 +382,15 @@ final class ThreadLeases {
 		/** The number of frames that were opened before it. Only later ones hide it. */
 		private final long earlierFrames = ThreadLeases.this.frames;
 
-		private final boolean addedInLoop;
+		/** Whether the event loop on top of a coroutine does not hide it. */
+		private final boolean sharedWithLoop;
 
-		private Entry(LockLease lease, LeaseState state, boolean addedInLoop) {
+		private Entry(LockLease lease, LeaseState state, boolean sharedWithLoop) {
 			super(lease);
 			this.state = state;
 			this.chain = (state == LeaseState.KEPT) ? ThreadLeases.this.kept : ThreadLeases.this.running;
 			this.mdc = LeaseHooks.of(lease).mdc();
-			this.addedInLoop = addedInLoop;
+			this.sharedWithLoop = sharedWithLoop;
 		}
 
 		private void show() {

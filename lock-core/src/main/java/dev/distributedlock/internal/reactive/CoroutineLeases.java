@@ -19,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.distributedlock.LockContext;
@@ -34,6 +35,7 @@ import kotlinx.coroutines.Job;
 import kotlinx.coroutines.ThreadContextElement;
 import kotlinx.coroutines.reactor.ReactorContext;
 import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Subscription;
 import reactor.util.context.Context;
 
 /**
@@ -56,6 +58,9 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 	private final CallWork work;
 
 	private final Set<Job> registered = ConcurrentHashMap.newKeySet();
+
+	/** The coroutine of the locked function. */
+	private final CompletableFuture<Job> first = new CompletableFuture<>();
 
 	/**
 	 * Creates the element for the coroutines of a call.
@@ -136,13 +141,15 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 	}
 
 	/**
-	 * Returns whether a coroutine runs on any thread that resumes it.
+	 * Returns whether a coroutine runs on any thread that resumes it. The flow of a
+	 * publisher does not count: as for any subscriber, that thread has usually started
+	 * it.
 	 * @param context the context of the coroutine
 	 * @return {@code true} for {@code Dispatchers.Unconfined} and its like
 	 */
 	public static boolean isUnconfined(CoroutineContext context) {
 		return context.get(ContinuationInterceptor.Key) instanceof CoroutineDispatcher dispatcher
-				&& !dispatcher.isDispatchNeeded(context);
+				&& !dispatcher.isDispatchNeeded(context) && !(REACTOR_IS_PRESENT && Reactor.isSubscription(context));
 	}
 
 	/**
@@ -171,7 +178,17 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 				part.end();
 				return Unit.INSTANCE;
 			});
+			this.first.complete(job);
 		}
+	}
+
+	/**
+	 * Cancels the coroutine of the locked function, now or before its first line. The
+	 * operators between its publisher and its caller can lose a cancellation, and it
+	 * would then be mistaken for background work.
+	 */
+	public void cancelFirst() {
+		var ignored = this.first.thenAccept((job) -> job.cancel(null));
 	}
 
 	@Override
@@ -194,6 +211,10 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 
 		static @Nullable CallWork work(CoroutineContext context) {
 			return ReactorLeases.work(of(context));
+		}
+
+		static boolean isSubscription(CoroutineContext context) {
+			return context.get(Job.Key) instanceof Subscription;
 		}
 
 		static CoroutineContext with(CoroutineContext context, CallWork work) {

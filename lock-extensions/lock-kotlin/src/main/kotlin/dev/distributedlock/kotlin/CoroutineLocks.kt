@@ -20,11 +20,9 @@ import dev.distributedlock.LockLease
 import dev.distributedlock.LockLostException
 import dev.distributedlock.LockRegistry
 import dev.distributedlock.LockRequest
-import dev.distributedlock.internal.call.CallContext
 import dev.distributedlock.internal.call.CallWork
 import dev.distributedlock.internal.call.LeaseHooks
 import dev.distributedlock.internal.call.LockLosses
-import dev.distributedlock.internal.call.Requester
 import dev.distributedlock.internal.reactive.CoroutineLeases
 import kotlinx.coroutines.CancellationException
 import kotlinx.coroutines.NonCancellable
@@ -101,10 +99,7 @@ public suspend fun <T> LockRegistry.withLock(request: LockRequest, body: suspend
 
 /** Waits for a lease. Releases a lease that is granted after the coroutine was canceled. */
 private suspend fun LockRegistry.acquireOrRelease(request: LockRequest, caller: CoroutineContext): LockLease {
-	val grant = CoroutineLeases.enterCaller(caller).use {
-		CallContext.request(request.key(), CallContext.access(request.key(), Requester.WITH_LOCK))
-			.use { acquireAsync(request) }
-	}
+	val grant = CoroutineLeases.enterCaller(caller).use { acquireAsync(request) }
 	return try {
 		grant.await()
 	} catch (failure: Throwable) {

@@ -204,6 +204,13 @@ internal class CoroutineLocksTests {
 	}
 
 	@Test
+	fun runBlockingThatWouldWaitForItsCallerFails() {
+		fun nested() = runBlocking { runCatching { locks.withLock(atOnce) {} }.exceptionOrNull() }
+		assertThat(runBlocking { locks.withLock(request) { nested() } }).isInstanceOf(LockDeadlockException::class.java)
+		assertThat(world.operations().withLock(request) { nested() }).isInstanceOf(LockDeadlockException::class.java)
+	}
+
+	@Test
 	fun nothingNestedIsAcquiredAfterALoss() = runBlocking {
 		val failure = runCatching {
 			locks.withLock(request) {

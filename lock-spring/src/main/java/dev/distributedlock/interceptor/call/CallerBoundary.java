@@ -18,6 +18,7 @@ package dev.distributedlock.interceptor.call;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockContext;
@@ -30,6 +31,8 @@ import dev.distributedlock.internal.reactive.ReactorLeases;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
 import reactor.core.CoreSubscriber;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.Scannable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.FluxOperator;
@@ -54,7 +57,11 @@ final class CallerBoundary implements Emission {
 
 	private volatile @Nullable CallWork caller;
 
+	private final Disposable.Swap attempt = Disposables.swap();
+
 	private volatile boolean ended;
+
+	private volatile CompletableFuture<Void> cancellation = CompletableFuture.completedFuture(null);
 
 	/**
 	 * Called when the work begins.
@@ -76,6 +83,31 @@ final class CallerBoundary implements Emission {
 	@Override
 	public boolean isRunning() {
 		return !this.ended;
+	}
+
+	/** Lets {@link #cancel()} reach the subscription to the current attempt. */
+	void cancels(Subscription subscription) {
+		this.attempt.replace(subscription::cancel);
+	}
+
+	/** Cancels the current attempt, or the next one. */
+	// Operators such as flatMap and onErrorResume lose a cancellation that arrives while
+	// they subscribe to their source. Endless work would then keep its locks.
+	void cancel() {
+		this.ended = true;
+		this.attempt.dispose();
+	}
+
+	/** Records that the work was canceled, and when its call ends. */
+	void canceledUntil(CompletableFuture<Void> end) {
+		this.cancellation = end;
+	}
+
+	/**
+	 * Returns a future that completes when a canceled call has ended, and never fails.
+	 */
+	CompletableFuture<@Nullable Object> endOfCancellation() {
+		return this.cancellation.handle((done, failure) -> null);
 	}
 
 	/** Returns the publisher for the caller, who subscribes once. */
@@ -172,6 +204,7 @@ final class CallerBoundary implements Emission {
 			try (LockContext.Scope scope = returnToWork()) {
 				CallerBoundary.this.ended = true;
 				this.work.cancel();
+				CallerBoundary.this.cancel();
 			}
 		}
 

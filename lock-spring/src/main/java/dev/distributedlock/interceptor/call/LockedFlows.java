@@ -23,6 +23,7 @@ import java.util.WeakHashMap;
 import java.util.stream.Stream;
 
 import dev.distributedlock.internal.reactive.CoroutineLeases;
+import kotlin.Unit;
 import kotlin.coroutines.CoroutineContext;
 import kotlinx.coroutines.Job;
 import kotlinx.coroutines.JobKt;
@@ -30,10 +31,12 @@ import kotlinx.coroutines.channels.BufferOverflow;
 import kotlinx.coroutines.flow.Flow;
 import kotlinx.coroutines.flow.FlowKt;
 import kotlinx.coroutines.reactive.ReactiveFlowKt;
+import kotlinx.coroutines.reactor.MonoKt;
 import kotlinx.coroutines.reactor.ReactorFlowKt;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /**
  * Converts the {@code Flow} of a locked function to a publisher and back, and knows which
@@ -83,6 +86,20 @@ public final class LockedFlows {
 		Flow<Object> unbuffered = FlowKt.buffer(ReactiveFlowKt.asFlow(Flux.from(elements)), 0, BufferOverflow.SUSPEND);
 		return (collector, continuation) -> unbuffered
 			.collect((value, next) -> collector.emit((value != NULL) ? value : null, next), continuation);
+	}
+
+	/**
+	 * Lets a collector that stops early, as {@code first()} does, continue after the
+	 * release. Its next call would otherwise find the lock busy.
+	 */
+	static Flow<@Nullable Object> awaitingCancellation(Flow<@Nullable Object> flow, CallerBoundary boundary) {
+		return FlowKt.onCompletion(flow, (collector, cause, continuation) -> {
+			boolean stopsEarly = cause != null && JobKt.isActive(continuation.getContext());
+			return stopsEarly
+					? MonoKt.awaitSingleOrNull(Mono.fromFuture(boundary.endOfCancellation()).thenReturn(Unit.INSTANCE),
+							continuation)
+					: Unit.INSTANCE;
+		});
 	}
 
 	/**

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 
 import dev.distributedlock.LockContext;
+import org.jspecify.annotations.Nullable;
 import reactor.core.CoreSubscriber;
 import reactor.core.Scannable;
 import reactor.core.Scannable.Attr;
@@ -74,15 +75,19 @@ final class OwnStreams {
 		// The search ends at an enclosing locked call, whose locks this one shares.
 		for (Scannable operator = subscriber; operator != null && operator.scan(BOUNDARY) == null
 				&& seen.add(operator); operator = operator.scan(Attr.ACTUAL)) {
-			for (Scannable source = operator.scan(Attr.PARENT); source != null
-					&& seen.add(source); source = source.scan(Attr.PARENT)) {
-				CallerBoundary stream = source.scan(BOUNDARY);
-				if (stream != null && stream.isRunning()) {
-					streams.add(stream);
-				}
-			}
+			addSources(operator.scan(Attr.PARENT), seen, streams);
 		}
 		return streams;
+	}
+
+	private static void addSources(@Nullable Scannable first, Set<Scannable> seen, List<CallerBoundary> streams) {
+		for (Scannable source = first; source != null && seen.add(source); source = source.scan(Attr.PARENT)) {
+			CallerBoundary stream = source.scan(BOUNDARY);
+			if (stream != null && stream.isRunning()) {
+				streams.add(stream);
+			}
+			source.inners().forEach((inner) -> addSources(inner, seen, streams));
+		}
 	}
 
 }

@@ -41,6 +41,10 @@ interface PublishedWork extends Publisher<Object> {
 	default void stop() {
 	}
 
+	/** Called after its subscription has been canceled. */
+	default void canceled() {
+	}
+
 	/**
 	 * The work of a method that returns a reactive type. The thread that starts it may
 	 * still be in a blocking call when it is stopped.
@@ -72,7 +76,7 @@ interface PublishedWork extends Publisher<Object> {
 
 		@Override
 		public void subscribe(Subscriber<? super Object> subscriber) {
-			CallWork.Part part = this.work.begin(() -> this.stopped || this.work.isCutShort());
+			CallWork.Part part = this.work.begin(() -> this.stopped || this.work.isCanceled());
 			try {
 				this.start = part;
 				this.starter = Thread.currentThread();

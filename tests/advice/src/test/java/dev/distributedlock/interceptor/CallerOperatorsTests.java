@@ -28,6 +28,7 @@ import java.util.function.Supplier;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockDeadlockException;
 import dev.distributedlock.LockLease;
+import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
@@ -212,7 +213,34 @@ class CallerOperatorsTests {
 			assertWaitsForItself(endless.delayElements(Duration.ofMillis(1)).flatMap((i) -> account.skipping()));
 			assertWaitsForItself(endless.concatMap((i) -> Mono.delay(Duration.ofMillis(1)).then(account.offer())));
 			assertWaitsForItself(endless.flatMap((i) -> account.offer().subscribeOn(Schedulers.parallel())));
+			assertWaitsForItself(Mono.just(1)
+				.hide()
+				.flatMapMany((i) -> endless)
+				.publishOn(Schedulers.parallel())
+				.concatMap((i) -> account.offer()));
 		});
+	}
+
+	@Test
+	void endlessStreamFailsAndStopsAfterALossEvenIfItsCallerIgnoresErrors() {
+		LockedBeans.engine()
+			.withPropertyValues("distributed-lock.locks.feed.lease-time=200ms",
+					"distributed-lock.locks.feed.renew=false")
+			.withBean(Account.class)
+			.run((context) -> {
+				Sinks.Many<Integer> feed = Sinks.many().multicast().directBestEffort();
+				CompletableFuture<LockLease> lease = new CompletableFuture<>();
+				List<Integer> received = new CopyOnWriteArrayList<>();
+				CompletableFuture<Void> end = context.getBean(Account.class).feed(() -> {
+					lease.complete(LockContext.current());
+					return feed.asFlux();
+				}).doOnNext(received::add).onErrorContinue((failure, element) -> received.add(0)).then().toFuture();
+				Awaitility.await().until(() -> feed.currentSubscriberCount() == 1 && !lease.join().isValid());
+				feed.tryEmitNext(1);
+				assertThat(end).failsWithin(LONG).withThrowableThat().withCauseInstanceOf(LockLostException.class);
+				assertThat(received).isEmpty();
+				assertThat(feed.currentSubscriberCount()).isZero();
+			});
 	}
 
 	@Test
@@ -354,6 +382,11 @@ class CallerOperatorsTests {
 		@DistributedLock(name = "account", waitTime = "0", whenBusy = WhenBusy.SKIP)
 		public Mono<Long> offer() {
 			return Mono.just(token());
+		}
+
+		@DistributedLock(name = "feed")
+		public Flux<Integer> feed(Supplier<Flux<Integer>> body) {
+			return body.get();
 		}
 
 		@DistributedLock(name = "account", holdAtLeast = "1m")

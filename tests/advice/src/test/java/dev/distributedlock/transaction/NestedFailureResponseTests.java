@@ -62,7 +62,8 @@ class NestedFailureResponseTests {
 			List<Consumer<Runnable>> styles = List.of(shop::plain, shop::committing, (body) -> shop.future(body).join(),
 					(body) -> shop.mono(body).block(),
 					(body) -> operations.run(LockRequest.of("orders"), (lease) -> body.run()),
-					(body) -> shop.plain(() -> shop.transactional(body)));
+					(body) -> shop.plain(() -> shop.transactional(body)),
+					(body) -> shop.transactional(() -> shop.plain(body)));
 			for (Consumer<Runnable> style : styles) {
 				assertAborted(409, () -> style.accept(() -> shop.reserve("busy")));
 				assertAborted(409, () -> style.accept(() -> shop.reserveLater("busy").join()));
@@ -75,7 +76,7 @@ class NestedFailureResponseTests {
 	void callThatWasRolledBackWasNotProcessed() {
 		with((shop, operations) -> {
 			for (Runnable body : List.<Runnable>of(() -> shop.reserve("busy"),
-					() -> shop.plain(() -> shop.reserveLater("busy").join()))) {
+					() -> shop.reserveLater("busy").join())) {
 				ResponseEntity<ProblemDetail> response = respond(() -> shop.transactional(body));
 				assertThat(response.getStatusCode().value()).isEqualTo(409);
 				assertThat(detail(response)).contains("not processed");

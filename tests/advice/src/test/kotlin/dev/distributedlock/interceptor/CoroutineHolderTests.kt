@@ -34,13 +34,18 @@ import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.currentCoroutineContext
 import kotlinx.coroutines.delay
 import kotlinx.coroutines.flow.collect
+import kotlinx.coroutines.flow.first
+import kotlinx.coroutines.flow.flow
 import kotlinx.coroutines.flow.flowOf
 import kotlinx.coroutines.flow.toList
 import kotlinx.coroutines.future.await
 import kotlinx.coroutines.launch
+import kotlinx.coroutines.reactive.awaitLast
+import kotlinx.coroutines.reactor.asFlux
 import kotlinx.coroutines.reactor.awaitSingle
 import kotlinx.coroutines.runBlocking
 import kotlinx.coroutines.withContext
+import kotlinx.coroutines.withTimeoutOrNull
 import org.assertj.core.api.Assertions.assertThat
 import org.junit.jupiter.api.Test
 import java.util.concurrent.CompletableFuture
@@ -68,6 +73,34 @@ internal class CoroutineHolderTests {
 			runBlocking { payments.pay(Order("2")) { payments.atOnce("1") + payments.blocking("1") } }
 		}
 		assertThat(result).startsWith("at once 1")
+	}
+
+	@Test
+	fun flowThatAHolderCollectsAsAPublisherSharesItsLock() = with { payments, context ->
+		val lines = context.getBean(LockOperations::class.java).execute(LockRequest.of("orders", "1")) {
+			payments.skippedLines("1").asFlux().collectList().block()
+		}
+		assertThat(lines).containsExactly("ran 1")
+		assertThat(withContext(Dispatchers.Default) { payments.pay(Order("1")) { "${payments.flux("2").awaitLast()}" } }).isNotNull()
+	}
+
+	@Test
+	fun cancellationOfAChildDoesNotMakeLaterWorkPartOfTheCall() = with { payments, context ->
+		val work = CompletableFuture<Unit>()
+		payments.pay(Order("1")) {
+			withTimeoutOrNull(1) { awaitCancellation() }
+			payments.future("2", work).toString()
+		}
+		assertThat(monitor(context).held().map { it.key().value() }).containsExactly("orders:2")
+		work.complete(Unit)
+	}
+
+	@Test
+	fun collectorThatStopsEarlyContinuesAfterTheRelease() = with { payments, _ ->
+		repeat(30) {
+			payments.lines("1", flow { while (true) emit("line") }).first()
+			assertThat(payments.skipped("1")).isEqualTo("ran 1")
+		}
 	}
 
 	@Test

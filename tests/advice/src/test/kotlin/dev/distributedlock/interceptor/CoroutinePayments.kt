@@ -23,7 +23,9 @@ import kotlinx.coroutines.delay
 import kotlinx.coroutines.flow.Flow
 import kotlinx.coroutines.flow.flow
 import kotlinx.coroutines.flow.flowOf
+import kotlinx.coroutines.reactor.asFlux
 import kotlinx.coroutines.withContext
+import reactor.core.publisher.Flux
 import reactor.core.publisher.Mono
 import java.util.concurrent.CompletableFuture
 import java.util.concurrent.atomic.AtomicInteger
@@ -61,6 +63,9 @@ open class CoroutinePayments {
 
 	@DistributedLock(name = "orders", key = "#id")
 	open fun future(id: String, work: CompletableFuture<Unit>): CompletableFuture<Unit> = work
+
+	@DistributedLock(name = "orders", key = "#id")
+	open fun flux(id: String): Flux<Long> = flow { emit(LockContext.current().token()) }.asFlux()
 
 	/** Has no advice, but is called through the proxy. */
 	open suspend fun unlocked(body: () -> Unit) = body()

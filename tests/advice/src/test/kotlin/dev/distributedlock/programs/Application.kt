@@ -135,7 +135,11 @@ internal class Application(private val context: ApplicationContext) {
 				.withBean("reactiveManager", ReactiveTransactionManager::class.java, Supplier { reactiveManager })
 			BEANS.flatten().fold(runner) { all, type -> all.withBean(type.name, type) }.run { context ->
 				context.startupFailure?.let { throw AssertionError("Context did not start", it) }
-				test(Application(context))
+				try {
+					test(Application(context))
+				} finally {
+					(time as? ManualTime)?.skipsWaits = true
+				}
 			}
 		}
 	}

@@ -90,7 +90,17 @@ internal class CommitIntegrationTests {
 			calls["withLock"] = { key -> locked(key) { callee.suspending(key) { deposit(key).awaitSingleOrNull() } } }
 			calls["withLock and JDBC"] = { key -> locked(key) { blockingCallee(application, key) } }
 		}
-		calls.forEach { (name, call) -> cancelDuringTheCommit(application, name, call) }
+		calls.forEach { (name, call) -> cancelDuringTheCommit(application, name, call = call) }
+	}
+
+	@Test
+	fun noDepositIsLostIfItsOwnCallTimesOutDuringTheCommit() = withDatabase { application ->
+		val callee = application.unlocked(Propagation.REQUIRED)
+		val timeout = CompletableFuture<Unit>()
+		cancelDuringTheCommit(application, "timeout", stop = { timeout.complete(Unit) }) { key ->
+			val work = Mono.delay(Duration.ofMillis(1)).then(callee.mono(key, deposit(key)))
+			application.locked(Mode.EXCLUSIVE, Propagation.NONE).mono(key, work.timeout(Mono.fromFuture(timeout)))
+		}
 	}
 
 	@Test
@@ -105,13 +115,18 @@ internal class CommitIntegrationTests {
 		assertThat(balance(key)).isEqualTo(10)
 	}
 
-	private fun cancelDuringTheCommit(application: Application, name: String, call: (List<String>) -> Mono<*>) {
+	private fun cancelDuringTheCommit(
+		application: Application,
+		name: String,
+		stop: (() -> Unit)? = null,
+		call: (List<String>) -> Mono<*>,
+	) {
 		val key = newAccount()
 		val second = dataSource.connection.use { gate ->
 			gate.createStatement().use { it.execute("select pg_advisory_lock($GATE)") }
 			val first = call(key).toFuture()
 			await().pollInterval(POLL).until { waiting("advisory") }
-			first.cancel(false)
+			if (stop != null) stop() else first.cancel(false)
 			CompletableFuture.runAsync({
 				application.locked(Mode.EXCLUSIVE, Propagation.NONE).method(key) { depositBlocking(key) }
 			}, Application.THREADS).also {

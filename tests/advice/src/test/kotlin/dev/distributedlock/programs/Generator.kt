@@ -188,6 +188,7 @@ internal class Generator(seed: Long) {
 		fun keeps(style: Style) = transaction?.ofThread == (style.code == Code.BLOCKING)
 
 		fun hasAccess(key: Int, style: Style) = when {
+			style == Style.WITH_LOCK && code == Code.BLOCKING -> false
 			call?.chain.orEmpty().any { key in it.keys } -> key in shared
 			else -> transaction != null && key in transaction.kept && (transaction.ofThread || keeps(style))
 		}

@@ -42,7 +42,15 @@ internal class ManualTime : Timeline {
 		return Runnable { synchronized(this) { tasks.remove(key) } }
 	}
 
+	/** Whether a wait ends at once, because nobody advances the clock during a shutdown. */
+	@Volatile
+	var skipsWaits = false
+
 	override fun await(result: CompletableFuture<*>, nanos: Long): Boolean {
+		if (skipsWaits) {
+			advance(nanos)
+			return result.isDone
+		}
 		val end = CompletableFuture<Unit>()
 		val cancel = after(nanos) { end.complete(Unit) }
 		result.whenComplete { _, _ -> end.complete(Unit) }
@@ -51,8 +59,10 @@ internal class ManualTime : Timeline {
 		return result.isDone
 	}
 
-	fun advanceOneSecond() {
-		val end = now + SECOND
+	fun advanceOneSecond() = advance(SECOND)
+
+	private fun advance(nanos: Long) {
+		val end = now + nanos
 		while (true) {
 			(next(end) ?: return).run()
 		}
