@@ -16,15 +16,22 @@
 package dev.distributedlock.engine;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
+import dev.distributedlock.LockContext;
 import dev.distributedlock.LockInterruptedException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.engine.FaultyStore.Operation;
+import dev.distributedlock.internal.call.CallContext;
+import dev.distributedlock.internal.call.LeaseAccess;
+import dev.distributedlock.internal.call.LeaseHooks;
 import dev.distributedlock.store.DelegatingLockStore;
 import dev.distributedlock.store.StoreSleep;
 import org.junit.jupiter.api.Test;
@@ -72,6 +79,22 @@ class WakeUpGateTests {
 		wakeUpSlowly();
 		try (LockLease lease = Registries.granted(call)) {
 			assertThat(lease.remaining()).isGreaterThan(Duration.ofSeconds(19));
+		}
+	}
+
+	@Test
+	void parallelCallsOfATransactionTakeTurnsAfterAWakeUp() {
+		List<LockLease> kept = new CopyOnWriteArrayList<>();
+		CompletionStage<LockLease> first = this.registry.acquireAsync(ORDER);
+		CompletionStage<LockLease> second;
+		try (LockContext.Scope scope = CallContext.request(ORDER.key(), LeaseAccess.NONE.in((key) -> kept))) {
+			second = this.registry.acquireAsync(ORDER.waitTime(Duration.ofMinutes(1)));
+		}
+		wakeUpSlowly();
+		try (LockLease lease = Registries.granted(first)) {
+			kept.add(lease);
+			LeaseHooks.of(lease).keep();
+			Registries.granted(second).close();
 		}
 	}
 

@@ -173,7 +173,10 @@ public final class CallContext {
 	 * @param lease the lease
 	 */
 	public static void beginBlockingCall(LockLease lease) {
-		for (Entry entry : entriesOf(lease)) {
+		ThreadLeases leases = ThreadLeases.find();
+		Entry innermost = (leases != null) ? leases.innermost() : null;
+		// Most calls have one lock, and need no search.
+		for (Entry entry : (innermost != null && innermost.lease == lease) ? List.of(innermost) : entriesOf(lease)) {
 			if (entry.state == LeaseState.ACQUIRED) {
 				entry.state = LeaseState.BLOCKING_CALL;
 			}

@@ -158,6 +158,11 @@ final class ThreadLeases {
 		};
 	}
 
+	/** Returns the innermost entry that is not kept, which may be hidden. */
+	@Nullable Entry innermost() {
+		return this.running.innermost();
+	}
+
 	/** Returns the entries for a key, including hidden ones, kept ones last. */
 	List<Entry> withKey(LockKey key) {
 		List<Entry> entries = this.running.withKey(key);

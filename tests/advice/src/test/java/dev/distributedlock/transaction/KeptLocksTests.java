@@ -190,6 +190,19 @@ class KeptLocksTests {
 		assertThat(this.store.size()).isZero();
 	}
 
+	@Test
+	void leaseOnWhichAnotherCallReliesIsNotWithdrawn() {
+		LockLease first = acquire("a");
+		LockLease second = acquire("a");
+		this.locks.keep(first);
+		keepAfterItsCall(second);
+		this.locks.withdraw(List.of(first));
+		this.locks.release(first);
+		assertThat(this.store.size()).isOne();
+		this.locks.release(false);
+		assertThat(this.store.size()).isZero();
+	}
+
 	private void keepAfterItsCall(LockLease lease) {
 		this.locks.keep(lease);
 		this.locks.release(lease);

@@ -36,6 +36,7 @@ import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.annotation.LockMode;
 import dev.distributedlock.annotation.WhenBusy;
 import dev.distributedlock.fencing.FencingToken;
+import dev.distributedlock.internal.call.CallContext;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.DelegatingLockStore;
@@ -45,6 +46,7 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
@@ -208,6 +210,23 @@ class LaterCallsTests {
 	}
 
 	@Test
+	void operatorOfAStreamWithATurnDoesNotShareItsLock() {
+		inTransaction((test) -> {
+			test.orders.blocking(() -> 1);
+			assertThatExceptionOfType(LockDeadlockException.class)
+				.isThrownBy(() -> test.orders.flux().map((one) -> test.orders.blocking(() -> one)).blockLast(SOON));
+		});
+	}
+
+	@Test
+	void keptLockCountsForDeadlockDetection() {
+		inTransaction((test) -> {
+			LockLease kept = test.orders.blocking(LockContext::current);
+			assertThat(CallContext.held().list()).containsExactly(kept);
+		});
+	}
+
+	@Test
 	void severalLocksAreKeptForAdviceThatWaitsForTheCommit() {
 		inTransaction((test) -> {
 			test.orders.evicting();
@@ -333,6 +352,11 @@ class LaterCallsTests {
 		@DistributedLock(name = "orders")
 		public Mono<Integer> mono() {
 			return Mono.just(1);
+		}
+
+		@DistributedLock(name = "orders")
+		public Flux<Integer> flux() {
+			return Flux.just(1, 2);
 		}
 
 		@DistributedLock(name = "reports", waitTime = "0", whenBusy = WhenBusy.SKIP, holdAtLeast = "1m")

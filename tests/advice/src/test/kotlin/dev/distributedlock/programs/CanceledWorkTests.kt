@@ -1,0 +1,142 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.programs
+
+import dev.distributedlock.internal.call.CallWork
+import kotlinx.coroutines.coroutineScope
+import kotlinx.coroutines.future.await
+import kotlinx.coroutines.launch
+import kotlinx.coroutines.reactor.awaitSingleOrNull
+import kotlinx.coroutines.reactor.mono
+import org.assertj.core.api.Assertions.assertThat
+import org.awaitility.Awaitility.await
+import org.junit.jupiter.api.Test
+import org.junit.jupiter.api.extension.ExtendWith
+import org.springframework.boot.test.system.CapturedOutput
+import org.springframework.boot.test.system.OutputCaptureExtension
+import org.springframework.transaction.reactive.TransactionSynchronization
+import org.springframework.transaction.reactive.TransactionSynchronizationManager
+import reactor.core.publisher.Flux
+import reactor.core.publisher.Mono
+import java.time.Duration
+import java.util.concurrent.CompletableFuture
+
+/** How long a lock outlasts its call, in situations that generated programs rarely reach. */
+@ExtendWith(OutputCaptureExtension::class)
+internal class CanceledWorkTests {
+
+	private val time = ManualTime()
+
+	private val database = Database()
+
+	private val gates = Gates()
+
+	private val key = listOf("1")
+
+	private fun deposit(slow: Boolean) = database.write(Update("deposit", gates) {}, slow)
+
+	@Test
+	fun timeoutWithinACoroutineWaitsForTheCallbacksBeforeACommit() = with { application, plain ->
+		val timeout = CompletableFuture<Unit>()
+		val call = mono {
+			plain.suspending(key) {
+				coroutineScope {
+					val callee = launch { application.unlocked(Propagation.REQUIRED).suspending(key) { deposit(slow = true).awaitSingleOrNull() } }
+					timeout.await()
+					callee.cancel()
+				}
+			}
+		}.toFuture()
+		val beforeCommit = nextGate()
+		timeout.complete(Unit)
+		assertHeldUntil(application) { gates.open(beforeCommit); gates.open(nextGate()) }
+		call.soon()
+	}
+
+	@Test
+	fun commitThatHangsKeepsTheLockForAMinute(output: CapturedOutput) = with { application, _ ->
+		val call = mono { application.locked(Mode.EXCLUSIVE, Propagation.REQUIRED).suspending(key) { deposit(slow = false).awaitSingleOrNull() } }.toFuture()
+		nextGate()
+		call.cancel(false)
+		val canceledAt = time.nanos()
+		eventually { time.advanceOneSecond(); application.monitor.held().isEmpty() }
+		assertThat(Duration.ofNanos(time.nanos() - canceledAt)).isGreaterThanOrEqualTo(Duration.ofMinutes(1))
+		assertThat(output).contains("has not completed within 60 seconds")
+	}
+
+	/** Spring does not notify its listeners of such a transaction. */
+	@Test
+	fun failedCallbackAfterTheCommitDoesNotKeepTheLock() = with { application, _ ->
+		val failing = TransactionSynchronizationManager.forCurrentTransaction().map {
+			it.registerSynchronization(object : TransactionSynchronization {
+				override fun afterCommit(): Mono<Void> = Mono.error(IllegalStateException("callback"))
+			})
+		}
+		val call = application.locked(Mode.EXCLUSIVE, Propagation.REQUIRED).mono(key, failing).toFuture()
+		assertThat(call).failsWithin(Duration.ofSeconds(20))
+		assertThat(application.monitor.held()).isEmpty()
+	}
+
+	@Test
+	fun monoKeepsItsLockForANestedCallThatItHasStoppedWaitingFor() = with { application, plain ->
+		val timeout = CompletableFuture<Unit>()
+		val call = plain.mono(key, plain.mono(listOf("2"), gates.mono("nested")).timeout(Mono.fromFuture(timeout), Mono.just(Unit))).toFuture()
+		val nested = nextGate()
+		timeout.complete(Unit)
+		eventually { time.advanceOneSecond(); call.isDone }
+		assertHeldUntil(application) { gates.open(nested) }
+	}
+
+	@Test
+	fun canceledFluxKeepsItsLockWhileItsStartBlocks() = with { application, plain ->
+		val call = plain.flux(key, Mono.fromCallable { gates.block("start"); true }.flux().concatWith(Flux.never())).subscribe()
+		val start = nextGate()
+		call.dispose()
+		assertHeldUntil(application) { gates.open(start) }
+	}
+
+	@Test
+	fun partThatIsAbandonedWhileAnotherOneEndsIsAwaitedToo() = with { application, _ ->
+		val lease = application.registry.acquireAsync(application.request("1", Mode.EXCLUSIVE)).toCompletableFuture().soon()
+		val work = CallWork(listOf(lease), emptyList(), null)
+		val abandoned = CompletableFuture<Unit>()
+		val first = work.begin { true }
+		val second = work.begin(abandoned::isDone)
+		work.end(lease::closeAsync)
+		abandoned.complete(Unit)
+		first.end()
+		assertHeldUntil(application, second::end)
+	}
+
+	private fun assertHeldUntil(application: Application, end: () -> Unit) {
+		await().during(Duration.ofMillis(200)).pollInterval(Duration.ofMillis(10))
+			.until { application.monitor.held().any { it.key().value() == "$LOCK_NAME:1" } }
+		end()
+		eventually { application.monitor.held().isEmpty() }
+	}
+
+	private fun nextGate(): Gates.Gate {
+		eventually { gates.closed().isNotEmpty() }
+		return gates.closed().single()
+	}
+
+	private fun eventually(condition: () -> Boolean) =
+		await().atMost(Duration.ofSeconds(30)).pollInterval(Duration.ofMillis(1)).until { gates.settle(); condition() }
+
+	private fun with(test: (Application, Methods) -> Unit) = Application.run(time, "1h", database.threadManager, database.reactiveManager) {
+		test(it, it.locked(Mode.EXCLUSIVE, Propagation.NONE))
+	}
+}
