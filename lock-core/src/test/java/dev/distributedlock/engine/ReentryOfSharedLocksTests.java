@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import dev.distributedlock.LockContext;
+import dev.distributedlock.LockDeadlockException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
@@ -54,6 +55,15 @@ class ReentryOfSharedLocksTests {
 			reader.close();
 			this.registry.acquire(WRITE).close();
 			this.registry.acquireAsync(WRITE).toCompletableFuture().join().close();
+		}
+	}
+
+	@Test
+	void holderOfAPermitDoesNotGetTheLockExclusively() {
+		try (LockLease permit = this.registry.acquire(WRITE.permits(3))) {
+			assertThatExceptionOfType(LockDeadlockException.class).isThrownBy(() -> this.registry.acquire(WRITE));
+			assertThatExceptionOfType(LockDeadlockException.class)
+				.isThrownBy(() -> this.registry.acquire(WRITE.permits(2)));
 		}
 	}
 

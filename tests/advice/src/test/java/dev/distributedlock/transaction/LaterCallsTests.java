@@ -159,6 +159,40 @@ class LaterCallsTests {
 		});
 	}
 
+	@Test
+	void failedFutureCompletesAfterTheReleaseAndReportsALoss() {
+		with((test) -> {
+			CompletableFuture<Long> work = new CompletableFuture<>();
+			CompletableFuture<Long> result = test.orders.future(() -> work);
+			test.locks.revokeGrant(LockKey.of("orders"), test.locks.held().get(0).token());
+			CompletableFuture<Void> response = new CompletableFuture<>();
+			this.store.responds = response;
+			work.completeExceptionally(new IllegalStateException());
+			assertThat(result).isNotDone();
+			response.complete(null);
+			assertThat(result).failsWithin(SOON)
+				.withThrowableThat()
+				.havingCause()
+				.satisfies(
+						(ex) -> assertThat(ex.getSuppressed()).singleElement().isInstanceOf(LockLostException.class));
+		});
+	}
+
+	@Test
+	void transactionUnderAnAttachedLeaseThatIsLostIsRolledBack() {
+		with((test) -> {
+			LockLease lease = test.registry
+				.acquire(LockRequest.of("orders").leaseTime(Duration.ofMillis(200)).renew(false))
+				.detach();
+			Awaitility.await().until(() -> !lease.isValid());
+			try (LockContext.Scope scope = LockContext.attach(lease)) {
+				assertThatExceptionOfType(LockLostException.class)
+					.isThrownBy(() -> test.transaction.execute((status) -> 1));
+			}
+			assertThatExceptionOfType(LockLostException.class).isThrownBy(lease::close);
+		});
+	}
+
 	/** Its work may rely on the commit. */
 	@Test
 	void detachedAcquisitionWaitsForTheEndOfTheTransaction() {
@@ -310,6 +344,8 @@ class LaterCallsTests {
 
 		private final AtomicInteger attempts = new AtomicInteger();
 
+		private volatile CompletableFuture<Void> responds = CompletableFuture.completedFuture(null);
+
 		CountingStore() {
 			super(new InMemoryLockStore());
 		}
@@ -318,6 +354,11 @@ class LaterCallsTests {
 		public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
 			this.attempts.incrementAndGet();
 			return super.acquire(command);
+		}
+
+		@Override
+		public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
+			return this.responds.thenCompose((ready) -> super.release(key, owner, token));
 		}
 
 	}
