@@ -214,6 +214,15 @@ internal class CoroutineHolderTests {
 	}
 
 	@Test
+	fun callKeepsItsLockForAFutureThatItHasCanceled() = with { payments, context ->
+		val work = CompletableFuture<Unit>()
+		payments.pay(Order("1")) { payments.future("2", work).cancel(false).toString() }
+		assertThat(held(context)).isEqualTo(2)
+		work.complete(Unit)
+		until("the release") { held(context) == 0 }
+	}
+
+	@Test
 	fun endlessFlowFailsAndStopsAfterALoss() = with { payments, _ ->
 		var stopped = false
 		val failure = runCatching { payments.lostLines { stopped = true }.collect { error("received $it") } }.exceptionOrNull()
