@@ -64,6 +64,9 @@ class ThreadLeasesTests {
 				}
 				LockKey key = leases.get(step % leases.size()).key();
 				assertThat(LockContext.leases()).isEqualTo(expected.stream().distinct().toList());
+				if (!expected.isEmpty()) {
+					assertThat(ThreadLeases.current().withKey(key)).noneMatch((entry) -> entry.removed);
+				}
 				assertThat(CallContext.leasesOf(key))
 					.isEqualTo(expected.stream().filter((lease) -> lease.key().equals(key)).toList());
 			}
