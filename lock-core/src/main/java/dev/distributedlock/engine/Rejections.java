@@ -141,9 +141,9 @@ final class Rejections {
 					+ "one method that has this lock";
 			case RUN_BLOCKING -> "the code that has called runBlocking, which is a separate caller: it would wait for "
 					+ "itself. Make the functions in between suspending, and remove runBlocking";
-			case RESUMED -> "a call that has resumed this unconfined coroutine on its own thread: blocking that "
-					+ "thread would stop the holder. Make the call in withContext(Dispatchers.IO), or call a "
-					+ "suspending function";
+			case RESUMED -> "a call that runs this unconfined coroutine on its own thread: blocking that thread would "
+					+ "stop the holder. Call a suspending function instead. If the holder does not wait for this "
+					+ "coroutine, you can also make the call in withContext(Dispatchers.IO)";
 		});
 	}
 
