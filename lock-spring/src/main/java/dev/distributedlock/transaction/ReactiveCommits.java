@@ -35,7 +35,7 @@ import org.springframework.transaction.TransactionExecutionListener;
  */
 /*-
  * A listener does not get the Reactor context, but a transaction begins on the thread that
- * subscribes to it. That thread knows its call in a coroutine, and at the start of a publisher.
+ * subscribes to it. That thread knows its call in a coroutine, and while a publisher starts.
  *
  * After a publisher has switched threads, it does not. Such a transaction may belong to any call
  * that was running when it began, so each of these waits for its commit if it is cut short.

@@ -86,7 +86,7 @@ internal class Application(private val context: ApplicationContext) {
 
 		override fun release(key: LockKey, owner: String, token: Long) = respond(super.release(key, owner, token))
 
-		/** A holder learns of a revocation at once, and not with its next renewal. */
+		/** A holder detects a revocation at once, and not with its next renewal. */
 		override fun addLossListener(listener: StoreListener) = subscribe(object : StoreListener {
 			override fun revoked(key: LockKey, owner: String) = listener.revoked(key, owner)
 		})

@@ -56,6 +56,16 @@ internal class CoroutineInTransactionTests {
 		assertThat(payments.payers()).containsExactly("a")
 	}
 
+	/** It may be another request that this thread has resumed, so it is not rejected. */
+	@Test
+	fun unconfinedFunctionWritesOutsideTheTransaction() = with { payments, transaction ->
+		transaction.executeWithoutResult { status ->
+			repeat(100) { runBlocking(Dispatchers.Unconfined) { payments.pay("a") } }
+			status.setRollbackOnly()
+		}
+		assertThat(payments.payers()).hasSize(100)
+	}
+
 	/** Nothing is written that the next holder could miss. */
 	@Test
 	fun readOnlyTransactionIsAccepted() = with { payments, transaction ->
