@@ -172,7 +172,8 @@ class RabbitDuplicatesIntegrationTests {
 			assertThat(output).containsPattern("WARN.*refused a message of a batch.*listeners.md#batches");
 			assertThat(ledger.bean(RabbitTemplate.class).receive(DEAD_LETTERS)).isNull();
 			ledger.bean(RabbitListenerEndpointRegistry.class).stop();
-			ledger.bean(AmqpAdmin.class).purgeQueue("payout-batches");
+			// Purging would miss the batch while the broker is still requeuing it.
+			ledger.bean(AmqpAdmin.class).deleteQueue("payout-batches");
 		}
 	}
 
