@@ -46,13 +46,23 @@ import org.springframework.util.StringUtils;
  *
  * @param fields the fields, including inherited ones, in the same order in every JVM
  * @param getters the getters of those fields that have one, with their fields
+ * @param references the accessible fields that refer to objects, whether or not they are
+ * data
  * @param hierarchy the class and all its supertypes
  * @param entity whether it is a JPA entity, a proxy of one, or a Spring Data projection
  */
-record DataFields(List<Field> fields, Map<Method, Field> getters, Set<Class<?>> hierarchy, boolean entity) {
+record DataFields(List<Field> fields, Map<Method, Field> getters, List<Field> references, Set<Class<?>> hierarchy,
+		boolean entity) {
 
 	/** The annotation is matched by name, because JPA is optional. */
 	static final String ENTITY = "jakarta.persistence.Entity";
+
+	/** They mark projections, and entities that are mapped in XML. */
+	private static final Set<String> ENTITY_MARKERS = Set.of("org.springframework.data.projection.TargetAware",
+			"org.hibernate.proxy.HibernateProxy", "org.hibernate.engine.spi.ManagedEntity");
+
+	/** The prefix of the fields that bytecode enhancement adds. */
+	private static final String OF_HIBERNATE = "$$_hibernate_";
 
 	/** The fields of their collections only store the elements. */
 	private static final Pattern COLLECTION_LIBRARIES = Pattern
@@ -80,12 +90,21 @@ record DataFields(List<Field> fields, Map<Method, Field> getters, Set<Class<?>> 
 		Map<Method, Field> getters = new LinkedHashMap<>();
 		fields.forEach((field) -> getter(field, type).ifPresent((getter) -> getters.putIfAbsent(getter, field)));
 		Set<Class<?>> hierarchy = TypeHierarchy.of(type);
-		return new DataFields(fields, getters, hierarchy, hierarchy.stream().anyMatch(DataFields::isEntity));
+		return new DataFields(fields, getters, references(type), hierarchy,
+				hierarchy.stream().anyMatch(DataFields::isEntity));
+	}
+
+	private static List<Field> references(Class<?> type) {
+		List<Field> references = new ArrayList<>();
+		ReflectionUtils.doWithFields(type, references::add,
+				(field) -> !Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive()
+						&& !isJdk(field.getDeclaringClass()) && !field.getName().startsWith(OF_HIBERNATE)
+						&& field.trySetAccessible());
+		return references;
 	}
 
 	private static boolean isEntity(Class<?> type) {
-		return MergedAnnotations.from(type).isPresent(ENTITY)
-				|| type.getName().equals("org.springframework.data.projection.TargetAware");
+		return MergedAnnotations.from(type).isPresent(ENTITY) || ENTITY_MARKERS.contains(type.getName());
 	}
 
 	/**
@@ -104,7 +123,7 @@ record DataFields(List<Field> fields, Map<Method, Field> getters, Set<Class<?>> 
 			return false;
 		}
 		boolean memoized = field.getType().isPrimitive() && !Modifier.isFinal(modifiers) && name.startsWith("memoized");
-		if (memoized || name.startsWith("$$_hibernate_") || field.getType().getName().equals("kotlin.Lazy")) {
+		if (memoized || name.startsWith(OF_HIBERNATE) || field.getType().getName().equals("kotlin.Lazy")) {
 			return false;
 		}
 		// Secrets are often transient, and so is all state of a class that serializes

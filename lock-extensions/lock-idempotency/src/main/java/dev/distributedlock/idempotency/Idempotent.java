@@ -69,9 +69,10 @@ import org.springframework.transaction.annotation.Transactional;
  * repeated calls get a copy. If that copy has the same JSON but differs by the same
  * comparison, a warning is logged. If there is no such copy, the first call still commits
  * and returns its result, and repeated calls fail with a
- * {@link ResultNotReplayableException}. Return types that are known not to be restorable,
- * such as entities, fail at startup. A {@code ResponseEntity} is replayed with its
- * status, its body and its headers, except for cookies.
+ * {@link ResultNotReplayableException}. They also do if the result contains a JPA entity,
+ * a projection or an association that is not loaded. Return types that are known not to
+ * be restorable, such as entities, fail at startup. A {@code ResponseEntity} is replayed
+ * with its status, its body and its headers, except for cookies.
  */
 @Target({ ElementType.METHOD, ElementType.ANNOTATION_TYPE })
 @Retention(RetentionPolicy.RUNTIME)

@@ -20,10 +20,12 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -109,6 +111,9 @@ final class ObjectGraph {
 
 	private boolean inUser;
 
+	/** If so, a getter or {@code hashCode()} could load an association. */
+	private boolean hasEntities;
+
 	private PathDigests digests = new PathDigests();
 
 	private ObjectGraph(boolean result, Set<String> ignored) {
@@ -124,7 +129,9 @@ final class ObjectGraph {
 	 */
 	static SortedMap<String, String> ofArgument(String name, ResolvableType declared, @Nullable Object value,
 			Set<String> ignored) {
-		return new ObjectGraph(false, ignored).digests(name, declared, value);
+		ObjectGraph graph = new ObjectGraph(false, ignored);
+		graph.hasEntities = !ignored.contains(name) && LoadedEntities.areIn(value);
+		return graph.digests(name, declared, value);
 	}
 
 	/** Returns the digests of a part of a {@link Users user} by path. */
@@ -359,16 +366,23 @@ final class ObjectGraph {
 	}
 
 	private void addFields(String path, ResolvableType declared, Object value) throws IllegalAccessException {
+		writeClass(path, declared, value.getClass());
+		addFieldValues(path, declared, value);
+	}
+
+	private void addFieldValues(String path, ResolvableType declared, Object value) throws IllegalAccessException {
 		Class<?> type = value.getClass();
-		writeClass(path, declared, type);
 		ResolvableType owner = (declared.toClass() == type) ? declared : ResolvableType.forClass(type);
 		DataFields data = DataFields.of(type);
-		data.initialize(value);
+		if (!this.hasEntities) {
+			data.initialize(value);
+		}
 		for (Field field : data.fields()) {
 			String further = this.digests.below(path, field.getName());
 			field.setAccessible(true);
 			// hashCode() is called first, which fills such a cache.
-			if (DataFields.mayCacheHashCode(field) && Integer.valueOf(value.hashCode()).equals(field.get(value))) {
+			if (!this.hasEntities && DataFields.mayCacheHashCode(field)
+					&& Integer.valueOf(value.hashCode()).equals(field.get(value))) {
 				write(further, "hash code");
 			}
 			else {
@@ -406,15 +420,20 @@ final class ObjectGraph {
 	private static final class Lazy {
 
 		/** Adds what identifies a lazy value, and returns whether that was all of it. */
-		static boolean add(ObjectGraph graph, String path, ResolvableType declared, Object value) {
-			if (value instanceof PersistentCollection<?> collection) {
-				graph.write(path + "@owner", String.valueOf(collection.getRole()));
-				graph.add(path + "@owner", ResolvableType.NONE, collection.getKey());
-				// Hibernate queues additions to a collection that is not loaded.
-				List<Object> added = new ArrayList<>();
-				collection.queuedAdditionIterator().forEachRemaining(added::add);
-				graph.add(path + "@added", ResolvableType.NONE, added);
-				return !collection.wasInitialized();
+		static boolean add(ObjectGraph graph, String path, ResolvableType declared, Object value)
+				throws IllegalAccessException {
+			if (CollectionViews.isCollectionOrMap(value) && !graph.ancestors.containsKey(value)) {
+				boolean loaded = true;
+				for (PersistentCollection<?> collection : behind(value)) {
+					addOwner(graph, path, collection);
+					loaded &= collection.wasInitialized();
+				}
+				if (!loaded) {
+					graph.enter(path, value);
+					graph.addFieldValues(path, declared, value);
+					graph.ancestors.remove(value);
+				}
+				return !loaded;
 			}
 			LazyInitializer proxy = HibernateProxy.extractLazyInitializer(value);
 			if (proxy != null && !proxy.isUninitialized()) {
@@ -433,6 +452,32 @@ final class ObjectGraph {
 						proxy.getInternalIdentifier());
 			}
 			return proxy != null;
+		}
+
+		/** Returns Hibernate's collections that a value is, or is a view of. */
+		private static List<PersistentCollection<?>> behind(Object value) {
+			List<PersistentCollection<?>> found = new ArrayList<>();
+			Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>(2));
+			Deque<Object> pending = new ArrayDeque<>(List.of(value));
+			while (!pending.isEmpty()) {
+				Object next = pending.remove();
+				if (visited.add(next)) {
+					if (next instanceof PersistentCollection<?> collection) {
+						found.add(collection);
+					}
+					pending.addAll(CollectionViews.wrappedBy(next));
+				}
+			}
+			return found;
+		}
+
+		private static void addOwner(ObjectGraph graph, String path, PersistentCollection<?> collection) {
+			graph.write(path + "@owner", String.valueOf(collection.getRole()));
+			graph.add(path + "@owner", ResolvableType.NONE, collection.getKey());
+			// Hibernate queues additions to a collection that is not loaded.
+			List<Object> added = new ArrayList<>();
+			collection.queuedAdditionIterator().forEachRemaining(added::add);
+			graph.add(path + "@added", ResolvableType.NONE, added);
 		}
 
 		private static boolean isId(Field field, Class<?> entity) {

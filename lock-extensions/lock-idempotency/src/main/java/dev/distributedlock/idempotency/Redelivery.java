@@ -99,7 +99,7 @@ final class Redelivery {
 
 	private static @Nullable Throwable wrap(String exception, @Nullable Throwable cause) {
 		try {
-			return (Throwable) ClassUtils.forName(exception, null)
+			return (Throwable) ClassUtils.forName(exception, Redelivery.class.getClassLoader())
 				.getConstructor(String.class, Throwable.class)
 				.newInstance("A message with this key has been processed, so this one is not redelivered", cause);
 		}

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when the same call has succeeded before, but its result cannot be returned
- * again: it cannot be restored from JSON, is too large, or was stored by an incompatible
- * version of the application. The method did not run again.
+ * again: it contains an entity, cannot be restored from JSON, is too large, or was stored
+ * by an incompatible version of the application. The method did not run again.
  */
 public final class ResultNotReplayableException extends DistributedLockException {
 

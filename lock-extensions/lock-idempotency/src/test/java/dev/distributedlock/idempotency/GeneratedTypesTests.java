@@ -30,7 +30,6 @@ import java.util.TreeSet;
 import javax.tools.ToolProvider;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -123,8 +122,7 @@ class GeneratedTypesTests {
 						type(type), new DefaultTransactionAttribute(), null);
 				Object first = create(type, new Choices(seed, -1, seed % 2 == 0));
 				int before = output.length();
-				String stored = json.write(method, first,
-						new ResultFlush(Assertions::fail, /* own= */ true));
+				String stored = json.write(method, first);
 				String logged = output.toString().substring(before);
 				if (!logged.contains("repeated calls will")) {
 					return sameData(first, json.read(method, stored));

@@ -30,7 +30,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import com.sun.management.ThreadMXBean;
-import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -87,9 +86,7 @@ class LargeValuesTests {
 	@EnumSource(names = { "WIDE", "DEEP", "LONG_NAMES", "SHARED" })
 	void resultIsReplayed(Shape shape) {
 		Object result = shape.create(8000, 0);
-		assertThat(result.equals(this.json.read(this.method, this.json.write(this.method, result,
-				new ResultFlush(Assertions::fail, /* own= */ true)))))
-			.isTrue();
+		assertThat(result.equals(this.json.read(this.method, this.json.write(this.method, result)))).isTrue();
 	}
 
 	/** Each would take gigabytes or hours if all its references were followed. */
@@ -109,8 +106,7 @@ class LargeValuesTests {
 	@MethodSource("explosiveValues")
 	void explosiveArgumentIsRejectedAndSuchAResultFailsNoCall(Object value) {
 		assertThatIllegalStateException().isThrownBy(() -> request(value)).withMessageContaining("too many references");
-		String stored = this.json.write(this.method, value,
-				new ResultFlush(Assertions::fail, /* own= */ true));
+		String stored = this.json.write(this.method, value);
 		assertThatExceptionOfType(ResultNotReplayableException.class)
 			.isThrownBy(() -> this.json.read(this.method, stored));
 	}
@@ -144,7 +140,7 @@ class LargeValuesTests {
 
 	private void call(Object value) {
 		request(value);
-		this.json.write(this.method, value, new ResultFlush(Assertions::fail, /* own= */ true));
+		this.json.write(this.method, value);
 	}
 
 	private static String request(Object argument) {

@@ -48,7 +48,6 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import org.assertj.core.api.Assertions;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -247,9 +246,7 @@ class ResultJsonTests {
 		ProblemDetail problem = ProblemDetail.forStatus(402);
 		problem.setProperty("balance", 7L);
 		IdempotentMethod method = returning(ProblemDetail.class);
-		assertThat(boot.read(method,
-				boot.write(method, problem, new ResultFlush(Assertions::fail, /* own= */ true))))
-			.isEqualTo(problem);
+		assertThat(boot.read(method, boot.write(method, problem))).isEqualTo(problem);
 	}
 
 	@Test
@@ -264,8 +261,7 @@ class ResultJsonTests {
 	}
 
 	private String write(IdempotentMethod method, Object result) {
-		return this.json.write(method, result,
-				new ResultFlush(Assertions::fail, /* own= */ true));
+		return this.json.write(method, result);
 	}
 
 	static IdempotentMethod returning(Type type) {

@@ -155,13 +155,13 @@ class Payments {
 	@JsonView(Bank.class)
 	@Idempotent(name = "hidden", key = "#key")
 	Hidden hidden(String key) {
-		return new Hidden(pay(key), book().account.labels);
+		return new Hidden(pay(key), List.copyOf(book().account.labels));
 	}
 
 	@PostMapping("/labels")
 	@Idempotent(name = "labels", key = "#key")
 	Labels labels(String key) {
-		return new Labels(book().account.labels, Instant.ofEpochSecond(1, 1));
+		return new Labels(List.copyOf(book().account.labels), Instant.ofEpochSecond(1, 1));
 	}
 
 	@PostMapping("/conflict")

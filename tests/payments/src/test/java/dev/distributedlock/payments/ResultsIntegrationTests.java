@@ -65,16 +65,17 @@ class ResultsIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "booking-by-hand,created", "booking,created", "account-by-hand,version", "account,version",
-			"projection,version" })
-	void entityLoadsNothingAndIsReplayedAsItWasCommitted(String path, String generated) {
+	@CsvSource({ "booking-by-hand,created,200", "booking,created,422", "account-by-hand,version,200",
+			"account,version,422", "projection,version,422" })
+	void entityLoadsNothingAndIsNotReplayed(String path, String generated, int statusOfRetry) {
 		Statistics statistics = bank.bean(EntityManagerFactory.class).unwrap(SessionFactory.class).getStatistics();
 		statistics.clear();
 		Response first = bank.post(path, this.key, Instance.token()).expect(200);
 		assertThat(statistics.getEntityLoadCount()).isOne();
 		assertThat(statistics.getCollectionLoadCount()).isZero();
 		assertThat(first.body()).contains(generated).doesNotContain("null");
-		assertThat(bank.post(path, this.key, Instance.token())).isEqualTo(first);
+		bank.post(path, this.key, Instance.token()).expect(statusOfRetry);
+		assertThat(statistics.getEntityInsertCount()).isOne();
 	}
 
 	@Test
@@ -95,7 +96,7 @@ class ResultsIntegrationTests {
 	}
 
 	@Test
-	void lazyCollectionThatTheResponseContainsIsReplayedExactly() {
+	void copyOfALazyCollectionIsReplayedExactly() {
 		Instant time = bank.bean(Payments.class).labels(this.key).time();
 		assertThat(bank.bean(Payments.class).labels(this.key)).isEqualTo(new Payments.Labels(List.of("gold"), time));
 	}
