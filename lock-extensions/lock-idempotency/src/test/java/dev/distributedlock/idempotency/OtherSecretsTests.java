@@ -79,7 +79,7 @@ class OtherSecretsTests {
 				.configurationPropertiesWithPrefix("distributed-lock"))).contains("distributed_lock_result")
 				.doesNotContain("hush-");
 		}
-		assertThat(output).doesNotContain("hush-", "have no effect", "placeholder");
+		assertThat(output).doesNotContain("hush-", "not used by this library", "placeholder");
 	}
 
 	@ParameterizedTest

@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class UnknownPropertiesTests {
 
-	private static final String REPORT = "These properties are not defined";
+	private static final String REPORT = "not used by this library";
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withPropertyValues("distributed-lock.store=in-memory", "distributed-lock.shutdown-timeout=100ms")

@@ -95,7 +95,7 @@ enum Difference {
 	READ_ONLY_TRANSACTION("their transaction is read-only"),
 
 	/** It cannot be distinguished from a setting that has no effect. */
-	UNKNOWN_PROPERTY("not defined by any module"),
+	UNKNOWN_PROPERTY("not used by this library"),
 
 	/** Instances that guessed different locations would not exclude each other. */
 	AMBIGUOUS_LOCATION(StoreStartupException.class, "uses another server or database"),
