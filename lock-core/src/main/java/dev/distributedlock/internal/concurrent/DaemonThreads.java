@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.internal.concurrent;
 
+import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -84,8 +85,14 @@ public final class DaemonThreads implements ThreadFactory {
 	}
 
 	private static Thread withClassLoader(Thread thread) {
-		// Otherwise, newer JDKs set the system class loader.
-		thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
+		// Otherwise, newer JDKs set the system class loader. In an executable jar, that
+		// one
+		// sees neither the application nor this library, and the common pool has it too.
+		ClassLoader own = DaemonThreads.class.getClassLoader();
+		ClassLoader inherited = Thread.currentThread().getContextClassLoader();
+		boolean seesLibrary = Stream.iterate(inherited, Objects::nonNull, ClassLoader::getParent)
+			.anyMatch((loader) -> loader.equals(own));
+		thread.setContextClassLoader(seesLibrary ? inherited : own);
 		return thread;
 	}
 

@@ -34,6 +34,28 @@ class DaemonThreadsTests {
 		assertThat(isVirtual(thread)).isEqualTo(Runtime.version().feature() >= 24);
 	}
 
+	@Test
+	void classLoaderOfTheCreatorIsInheritedOnlyIfItSeesTheLibrary() {
+		ClassLoader own = DaemonThreads.class.getClassLoader();
+		ClassLoader application = new ClassLoader(own) {
+		};
+		assertThat(loaderOfAThreadCreatedWith(application)).isSameAs(application);
+		assertThat(loaderOfAThreadCreatedWith(ClassLoader.getPlatformClassLoader())).isSameAs(own);
+	}
+
+	private static ClassLoader loaderOfAThreadCreatedWith(ClassLoader loader) {
+		Thread current = Thread.currentThread();
+		ClassLoader before = current.getContextClassLoader();
+		current.setContextClassLoader(loader);
+		try {
+			return DaemonThreads.forBlockingCode("brief-").newThread(() -> {
+			}).getContextClassLoader();
+		}
+		finally {
+			current.setContextClassLoader(before);
+		}
+	}
+
 	private static boolean isVirtual(Thread thread) {
 		return thread.getThreadGroup().getName().equals("VirtualThreads");
 	}

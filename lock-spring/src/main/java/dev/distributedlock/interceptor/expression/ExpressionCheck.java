@@ -37,10 +37,12 @@ import org.springframework.core.ResolvableType;
 import org.springframework.expression.EvaluationException;
 import org.springframework.expression.Expression;
 import org.springframework.expression.ParseException;
+import org.springframework.expression.TypeLocator;
 import org.springframework.expression.spel.SpelNode;
 import org.springframework.expression.spel.ast.Assign;
 import org.springframework.expression.spel.ast.BeanReference;
 import org.springframework.expression.spel.ast.CompoundExpression;
+import org.springframework.expression.spel.ast.ConstructorReference;
 import org.springframework.expression.spel.ast.Elvis;
 import org.springframework.expression.spel.ast.OpDec;
 import org.springframework.expression.spel.ast.OpInc;
@@ -54,7 +56,6 @@ import org.springframework.expression.spel.ast.TypeReference;
 import org.springframework.expression.spel.ast.VariableReference;
 import org.springframework.expression.spel.standard.SpelExpression;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
-import org.springframework.expression.spel.support.StandardTypeLocator;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
@@ -88,6 +89,8 @@ final class ExpressionCheck {
 
 	private final BeanFactory beans;
 
+	private final TypeLocator types;
+
 	private final DeclarationSite declaration;
 
 	/**
@@ -96,14 +99,16 @@ final class ExpressionCheck {
 	 * @param lockName the name of the lock, if it has one
 	 * @param variables the parameters of the method
 	 * @param beans the beans that the expression may refer to
+	 * @param types finds the classes that the expression refers to
 	 * @param declaration where the lock is declared
 	 */
 	ExpressionCheck(String source, @Nullable LockKey lockName, LockVariables variables, BeanFactory beans,
-			DeclarationSite declaration) {
+			TypeLocator types, DeclarationSite declaration) {
 		this.source = source;
 		this.lockName = lockName;
 		this.variables = variables;
 		this.beans = beans;
+		this.types = types;
 		this.declaration = declaration;
 	}
 
@@ -130,7 +135,7 @@ final class ExpressionCheck {
 		if (node instanceof BeanReference) {
 			checkBean(node.toStringAST().replaceAll("^@|'", ""));
 		}
-		if (node instanceof TypeReference) {
+		if (node instanceof TypeReference || node instanceof ConstructorReference) {
 			checkClass(node.getChild(0).toStringAST());
 		}
 		if (node instanceof Assign || node instanceof OpInc || node instanceof OpDec) {
@@ -238,7 +243,7 @@ final class ExpressionCheck {
 	private void checkClass(String name) {
 		try {
 			if (ClassUtils.resolvePrimitiveClassName(name) == null) {
-				new StandardTypeLocator().findType(name);
+				this.types.findType(name);
 			}
 		}
 		catch (EvaluationException ex) {

@@ -20,8 +20,10 @@ import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import dev.distributedlock.InvalidLockKeyException;
 import dev.distributedlock.LockKey;
@@ -31,6 +33,7 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.context.expression.BeanFactoryResolver;
 import org.springframework.core.convert.ConversionException;
 import org.springframework.expression.AccessException;
@@ -38,10 +41,12 @@ import org.springframework.expression.EvaluationContext;
 import org.springframework.expression.Expression;
 import org.springframework.expression.ExpressionException;
 import org.springframework.expression.ParserContext;
+import org.springframework.expression.TypeLocator;
 import org.springframework.expression.common.CompositeStringExpression;
 import org.springframework.expression.common.LiteralExpression;
 import org.springframework.expression.spel.SpelCompilerMode;
 import org.springframework.expression.spel.SpelEvaluationException;
+import org.springframework.expression.spel.SpelMessage;
 import org.springframework.expression.spel.SpelNode;
 import org.springframework.expression.spel.SpelParserConfiguration;
 import org.springframework.expression.spel.ast.CompoundExpression;
@@ -52,6 +57,7 @@ import org.springframework.expression.spel.ast.StringLiteral;
 import org.springframework.expression.spel.standard.SpelExpression;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.expression.spel.support.StandardEvaluationContext;
+import org.springframework.expression.spel.support.StandardTypeLocator;
 
 /**
  * The key of a locked method: a single expression or the parts of a template, with the
@@ -64,6 +70,9 @@ public final class LockKeyExpression implements LockKeys {
 			IndexOutOfBoundsException.class, NoSuchElementException.class, ArithmeticException.class,
 			DateTimeException.class);
 
+	private static final Set<SpelMessage> NOT_FOUND = Set.of(SpelMessage.CONSTRUCTOR_NOT_FOUND,
+			SpelMessage.METHOD_NOT_FOUND, SpelMessage.FUNCTION_NOT_DEFINED, SpelMessage.PROPERTY_OR_FIELD_NOT_READABLE);
+
 	private final List<Expression> parts;
 
 	private final LockVariables variables;
@@ -74,11 +83,12 @@ public final class LockKeyExpression implements LockKeys {
 	private final StandardEvaluationContext shared = new StandardEvaluationContext();
 
 	private LockKeyExpression(List<Expression> parts, LockVariables variables, LockKeyConversion conversion,
-			BeanFactory beans) {
+			BeanFactory beans, TypeLocator types) {
 		this.parts = parts;
 		this.variables = variables;
 		this.conversion = conversion;
 		this.shared.setBeanResolver(new BeanFactoryResolver(beans));
+		this.shared.setTypeLocator(types);
 		this.shared.setTypeConverter(new KeyStrings());
 		this.shared.setPropertyAccessors(List.of(new KotlinProperties()));
 		this.shared.setMethodResolvers(List.of(new StableMethods()));
@@ -96,11 +106,14 @@ public final class LockKeyExpression implements LockKeys {
 	public static LockKeys parse(String source, @Nullable LockKey name, BeanFactory beans,
 			DeclarationSite declaration) {
 		LockVariables variables = new LockVariables(declaration.method(), declaration.type());
-		ExpressionCheck check = new ExpressionCheck(source, name, variables, beans, declaration);
+		// The default would keep the context class loader of the first caller.
+		TypeLocator types = new StandardTypeLocator((beans instanceof ConfigurableBeanFactory factory)
+				? factory.getBeanClassLoader() : declaration.type().getClassLoader());
+		ExpressionCheck check = new ExpressionCheck(source, name, variables, beans, types, declaration);
 		List<Expression> parts = parts(source, check, declaration);
 		parts.forEach(check::check);
 		return new LockKeyExpression(parts, variables,
-				new LockKeyConversion("Lock key \"" + source + "\" of " + declaration.location(), name), beans);
+				new LockKeyConversion("Lock key \"" + source + "\" of " + declaration.location(), name), beans, types);
 	}
 
 	private static List<Expression> parts(String source, ExpressionCheck check, DeclarationSite declaration) {
@@ -192,6 +205,12 @@ public final class LockKeyExpression implements LockKeys {
 					|| cause instanceof InvocationTargetException)) {
 				cause = cause.getCause();
 			}
+			SpelMessage mistake = mistakeIn(ex);
+			if (mistake != null) {
+				throw new IllegalStateException(
+						this.conversion.subject() + " could not be evaluated: " + mistake + ". Correct the expression",
+						ex);
+			}
 			if (!meansInvalidValue(cause)) {
 				// The application's code has failed, perhaps temporarily.
 				throw (cause instanceof RuntimeException failure) ? failure : ex;
@@ -201,6 +220,26 @@ public final class LockKeyExpression implements LockKeys {
 							? spel.getMessageCode() + " at position " + spel.getPosition() : ex.getClass().getName();
 			throw new InvalidLockKeyException(this.conversion.subject() + " could not be evaluated: " + reason, ex);
 		}
+	}
+
+	private static @Nullable SpelMessage mistakeIn(Throwable failure) {
+		for (Throwable each = failure; each instanceof SpelEvaluationException
+				|| each instanceof AccessException; each = each.getCause()) {
+			if (each instanceof SpelEvaluationException spel && isMistake(spel)) {
+				return spel.getMessageCode();
+			}
+		}
+		return null;
+	}
+
+	/**
+	 * Returns whether no value from a client could correct a failure. A client may choose
+	 * between the JDK's types, and {@code null} matches no primitive parameter.
+	 */
+	private static boolean isMistake(SpelEvaluationException failure) {
+		return failure.getMessageCode() == SpelMessage.TYPE_NOT_FOUND
+				|| (NOT_FOUND.contains(failure.getMessageCode()) && Stream.of(failure.getInserts())
+					.noneMatch((name) -> String.valueOf(name).matches("java\\..*|.*\\bnull\\b.*")));
 	}
 
 	/**
