@@ -33,7 +33,8 @@ import org.springframework.core.Ordered;
  * Fails startup unless the modules on the class path support the application's version of
  * Spring Boot. Otherwise, auto-configurations would back off silently, and before Spring
  * Boot 2.7, annotated methods would run without their locks. It is an initializer because
- * these versions do not find the auto-configurations.
+ * these versions do not find the auto-configurations, and neither does a shaded jar that
+ * has lost their list.
  */
 final class SpringBootVersionCheck implements ApplicationContextInitializer<ConfigurableApplicationContext>, Ordered {
 
@@ -46,14 +47,37 @@ final class SpringBootVersionCheck implements ApplicationContextInitializer<Conf
 			"lock-store-jdbc", "lock-store-kubernetes", "lock-store-mongodb", "lock-store-zookeeper",
 			"lock-store-consul");
 
+	/** Without one of these, annotations would have no effect, or the wrong one. */
+	private static final List<String> ESSENTIAL = List.of(
+			"dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration",
+			"dev.distributedlock.idempotency.IdempotencyAutoConfiguration", BOOT_3 + "Boot3RedisAutoConfiguration");
+
 	@Override
 	public void initialize(ConfigurableApplicationContext context) {
 		String version = SpringBootVersion.getVersion();
 		checkMinimum(version);
 		// Checked at build time. A native image lacks the list of auto-configurations.
 		if (!AotDetector.useGeneratedArtifacts()) {
-			checkModules(version,
-					ImportCandidates.load(AutoConfiguration.class, context.getClassLoader()).getCandidates());
+			ClassLoader classes = context.getClassLoader();
+			List<String> listed = ImportCandidates.load(AutoConfiguration.class, classes).getCandidates();
+			checkListed(listed, (classes != null) ? classes : getClass().getClassLoader());
+			checkModules(version, listed);
+		}
+	}
+
+	private static void checkListed(List<String> autoConfigurations, ClassLoader classes) {
+		for (String name : ESSENTIAL) {
+			// Loading the class could fail for the lack of an optional dependency.
+			if (!autoConfigurations.contains(name) && classes.getResource(name.replace('.', '/') + ".class") != null) {
+				String file = "META-INF/spring/" + AutoConfiguration.class.getName() + ".imports";
+				throw new StoreStartupException(
+						"The auto-configuration " + name + " is on the class path, but no file " + file
+								+ " lists it, so annotated methods would run without their locks.",
+						"If the application is a shaded jar, append the files with that name from all dependencies: "
+								+ "with an AppendingTransformer in Maven's Shade plugin, or with append() in Gradle's "
+								+ "Shadow plugin. Or build the jar with Spring Boot's plugin.",
+						null);
+			}
 		}
 	}
 

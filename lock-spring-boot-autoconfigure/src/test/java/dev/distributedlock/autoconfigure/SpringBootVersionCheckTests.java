@@ -20,6 +20,8 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.List;
 
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
@@ -106,7 +108,27 @@ class SpringBootVersionCheckTests {
 				GenericApplicationContext context = new GenericApplicationContext()) {
 			context.setClassLoader(classes);
 			assertThatExceptionOfType(StoreStartupException.class)
-				.isThrownBy(() -> new SpringBootVersionCheck().initialize(context));
+				.isThrownBy(() -> new SpringBootVersionCheck().initialize(context))
+				.withMessageContaining("Spring Boot");
+		}
+	}
+
+	@Test
+	void shadedJarWithoutTheListOfAutoConfigurationsIsRejected() {
+		try (GenericApplicationContext context = new GenericApplicationContext()) {
+			context.setClassLoader(new ClassLoader(getClass().getClassLoader()) {
+
+				@Override
+				public Enumeration<URL> getResources(String name) throws IOException {
+					return name.endsWith(".imports") ? Collections.emptyEnumeration() : super.getResources(name);
+				}
+
+			});
+			assertThatExceptionOfType(StoreStartupException.class)
+				.isThrownBy(() -> new SpringBootVersionCheck().initialize(context))
+				.withMessageContainingAll("META-INF/spring/" + AutoConfiguration.class.getName() + ".imports",
+						"without their locks")
+				.satisfies((ex) -> assertThat(ex.action()).contains("AppendingTransformer"));
 		}
 	}
 
