@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 final class RedisErrors {
 
 	private static final Pattern CODE = Pattern.compile("(?:^|[ :]-?)(READONLY|LOADING|MASTERDOWN|CLUSTERDOWN|TRYAGAIN"
-			+ "|ASK|MOVED|BUSY|NOREPLICAS|NOSCRIPT|NOAUTH|WRONGPASS|NOPERM|OOM|MISCONF|WRONGTYPE|LOCKFORMAT|RECOVERING)\\b");
+			+ "|ASK|MOVED|BUSY|NOREPLICAS|NOSCRIPT|NOAUTH|WRONGPASS|NOPERM|OOM|MISCONF|WRONGTYPE|LOCKFORMAT"
+			+ "|LOCKVERSION|RECOVERING)\\b");
 
 	// the Redis message, which has no error code, for a command within a script
 	private static final Pattern NO_PERMISSION = Pattern.compile("The user executing the script|ACL failure in script");
@@ -56,6 +57,7 @@ final class RedisErrors {
 			"OOM", "the server's memory is full: raise 'maxmemory' or remove other data", //
 			"MISCONF", "the server rejects writes because it cannot save to disk: free disk space", //
 			"WRONGTYPE", "another application uses a key of the same name: choose another key prefix", //
+			"LOCKVERSION", "use Redis 5 or later. In tests, replace an embedded Redis with a newer one or a container", //
 			"LOCKFORMAT", "a later version of this library has written the lock: upgrade this instance");
 
 	private static final Map<String, String> PASSING = Map.ofEntries(

@@ -45,6 +45,25 @@ local function others()
 		-- include mark
 	end
 end
+local facts = {}
+if wanted == '1' then
+	for i, section in ipairs({'server', 'replication', 'memory'}) do
+		local text = redis.pcall('INFO', section)
+		if type(text) == 'string' then
+			facts[#facts + 1] = text
+		end
+	end
+end
+-- Before version 5, a script may not write after it has read the time. Some compatible servers report such a
+-- version, and allow it.
+local version = string.match(facts[1] or '', 'redis_version:([0-4]%.[%d.]+)')
+if version then
+	redis.pcall('TIME')
+	local written = redis.pcall('SET', KEYS[2], '1', 'PX', '1000')
+	if type(written) == 'table' and written.err then
+		return redis.error_reply('LOCKVERSION the server is Redis ' .. version)
+	end
+end
 -- Redis checks for free memory only at the first write. The scripts do without a place in the queue if
 -- the other commands fail.
 redis.call('SET', KEYS[2], '1', 'PX', '1000')
@@ -69,13 +88,4 @@ redis.call('HGETALL', KEYS[4])
 redis.call('HDEL', KEYS[4], 'probe')
 redis.call('HSET', KEYS[4], 'probe', '1')
 redis.call('HDEL', KEYS[4], 'probe')
-local facts = {}
-if wanted == '1' then
-	for i, section in ipairs({'server', 'replication', 'memory'}) do
-		local text = redis.pcall('INFO', section)
-		if type(text) == 'string' then
-			facts[#facts + 1] = text
-		end
-	end
-end
 return facts
