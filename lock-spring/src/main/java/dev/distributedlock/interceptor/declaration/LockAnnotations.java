@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.interceptor.declaration;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import dev.distributedlock.annotation.DistributedLock;
@@ -48,6 +50,11 @@ public final class LockAnnotations {
 	private static final Set<String> ATTRIBUTES = Arrays.stream(DistributedLock.class.getDeclaredMethods())
 		.map(Method::getName)
 		.collect(Collectors.toUnmodifiableSet());
+
+	/** A variable, a template, a class, a bean or an argument by its position. */
+	private static final Pattern EXPRESSION = Pattern.compile("#[{\\p{L}_]|\\bT\\(|(?<!\\w)@\\w+\\.\\w|\\bargs\\[");
+
+	private static final String ARRAYS = Guides.URL + "migration/own-aspect.md#convert-an-array-of-keys";
 
 	private final Map<Class<?>, Boolean> declaring = new ConcurrentHashMap<>();
 
@@ -100,23 +107,48 @@ public final class LockAnnotations {
 		return found.stream().map(MergedAnnotation::synthesize).toList();
 	}
 
-	/** Up to version 6, Spring treated attributes with the same name as aliases. */
 	private static void rejectIgnoredAttributes(MergedAnnotation<DistributedLock> lock, Method method, Class<?> type) {
-		// If the lock has a name or a key, 'value' probably has another purpose.
+		// If the lock has a name or a key, 'value' and expressions probably have another
+		// purpose. Otherwise, each method would have its own lock.
 		boolean identified = !(lock.getString("name") + lock.getString("key")).isEmpty();
 		for (MergedAnnotation<?> outer = lock.getMetaSource(); outer != null; outer = outer.getMetaSource()) {
+			DeclarationSite site = new DeclarationSite(method, type, "@" + outer.getType().getSimpleName());
 			for (Method attribute : outer.getType().getDeclaredMethods()) {
-				if (ATTRIBUTES.contains(attribute.getName()) && !attribute.isAnnotationPresent(AliasFor.class)
-						&& !(identified && attribute.getName().equals(MergedAnnotation.VALUE))) {
-					throw new DeclarationSite(method, type, "@" + outer.getType().getSimpleName()).invalid(
-							"has an annotation whose attribute '" + attribute.getName() + "' has no effect on its lock",
+				String name = attribute.getName();
+				if (overridesMetaAnnotation(attribute)) {
+					continue;
+				}
+				// Up to version 6, Spring treated attributes with the same name as
+				// aliases.
+				if (ATTRIBUTES.contains(name) && !(identified && name.equals(MergedAnnotation.VALUE))) {
+					throw site.invalid("has an annotation whose attribute '" + name + "' has no effect on its lock",
 							"Declare it with @AliasFor(annotation = DistributedLock.class) and the type that it has there, "
 									+ "such as String for a duration. Rename it only if it is not meant for the lock. "
 									+ "See " + Guides.URL
 									+ "migration/own-aspect.md#keep-your-annotation-and-your-exception.");
 				}
+				if (!identified && hasExpression(outer.getValue(name).orElse(""))) {
+					throw site.invalid(
+							"has an annotation whose attribute '" + name + "' has no effect on its lock, although it "
+									+ "contains an expression, so the method would exclude no other method",
+							"Declare it as a String with @AliasFor(annotation = DistributedLock.class, attribute = \"key\"). "
+									+ "If it is not meant for the lock, give the lock a name. For an array, see "
+									+ ARRAYS + ".");
+				}
 			}
 		}
+	}
+
+	/** Two attributes of one annotation may be aliases only for each other. */
+	private static boolean overridesMetaAnnotation(Method attribute) {
+		AliasFor alias = attribute.getAnnotation(AliasFor.class);
+		return alias != null && alias.annotation() != Annotation.class
+				&& alias.annotation() != attribute.getDeclaringClass();
+	}
+
+	private static boolean hasExpression(Object value) {
+		return (value instanceof String[] parts) ? Arrays.stream(parts).anyMatch(LockAnnotations::hasExpression)
+				: value instanceof String text && EXPRESSION.matcher(text).find();
 	}
 
 	/** Returns the annotations as written in the source: {@code @ScheduledLock}. */
@@ -147,7 +179,7 @@ public final class LockAnnotations {
 			throw new DeclarationSite(method, type, "@DistributedLock").invalid(
 					"has an annotation that contradicts itself: " + ex.getMessage(),
 					"Set 'key' or its alias 'value', not both. An attribute with @AliasFor needs the type of its "
-							+ "target, such as String for a duration.");
+							+ "target, such as String for a duration. For an array, see " + ARRAYS + ".");
 		}
 	}
 

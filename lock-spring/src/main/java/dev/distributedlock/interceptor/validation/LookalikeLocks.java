@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.interceptor.validation;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -36,6 +37,9 @@ final class LookalikeLocks implements StartupCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(LookalikeLocks.class);
 
+	/** What an aspect may have put between a prefix and a key. */
+	private static final List<String> SEPARATORS = List.of(":", "", "_", "-", ".", "/", "#");
+
 	private final LockedMethodSource operations;
 
 	LookalikeLocks(LockedMethodSource operations) {
@@ -46,8 +50,13 @@ final class LookalikeLocks implements StartupCheck {
 	public void check(DeclarationErrors mistakes) {
 		group(this.operations.locks().filter(DeclaredLock::named), (lock) -> lock.definition().name())
 			.forEach(LookalikeLocks::reportTwoPlaces);
-		group(this.operations.locks(), (lock) -> String.join(":", lock.keyParts()))
-			.forEach(LookalikeLocks::reportTwoForms);
+		Map<String, List<DeclaredLock>> joined = new TreeMap<>();
+		this.operations.locks()
+			.forEach((lock) -> SEPARATORS.stream()
+				.map((separator) -> String.join(separator, lock.keyParts()))
+				.distinct()
+				.forEach((pattern) -> joined.computeIfAbsent(pattern, (same) -> new ArrayList<>()).add(lock)));
+		joined.forEach(LookalikeLocks::reportTwoForms);
 	}
 
 	private static Map<String, List<DeclaredLock>> group(Stream<DeclaredLock> locks,
@@ -76,9 +85,11 @@ final class LookalikeLocks implements StartupCheck {
 			.map(List::toString)
 			.toList();
 		if (apart.size() > 1) {
-			logger.warn("The lock '{}' is divided into name and key in different ways by {}: they do NOT exclude "
-					+ "each other. A name is not the same as a prefix in the key. Use the same name and the same "
-					+ "form of key on all of them.", pattern, String.join(" and ", apart));
+			logger.warn(
+					"The lock '{}' is divided into name and key in different ways by {}: they do NOT exclude "
+							+ "each other. A name is not the same as a prefix in the key. Use the same name, without a "
+							+ "separator at its end, and the same form of key on all of them.",
+					pattern, String.join(" and ", apart));
 		}
 	}
 

@@ -221,7 +221,7 @@ final class OwnAnnotation {
 
 		// tag::translator[]
 		@Aspect
-		@Order(0)
+		@Order(Ordered.LOWEST_PRECEDENCE - 2)
 		class BusyLockTranslator {
 
 			@Around("@annotation(shopLock)")
@@ -301,7 +301,7 @@ final class OwnAnnotation {
 		// end::after[]
 
 		@Aspect
-		@Order(0)
+		@Order(Ordered.LOWEST_PRECEDENCE - 2)
 		class BusyLockTranslator {
 
 			/** Applies the translator of release 1 to the annotation of this release. */
