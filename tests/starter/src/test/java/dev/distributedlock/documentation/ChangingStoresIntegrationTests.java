@@ -125,7 +125,7 @@ class ChangingStoresIntegrationTests {
 			client.setOptions(LettuceLockStore.options(Duration.ofSeconds(30)));
 			move(this.application.withBean("client", RedisClient.class, () -> client,
 					(bean) -> bean.setDestroyMethodName("")), ToAnotherPrefix.class,
-					"distributed-lock.key-prefix=moved");
+					"distributed-lock.key-prefix=shop-production");
 		}
 	}
 
@@ -248,10 +248,12 @@ class ChangingStoresIntegrationTests {
 
 	static class ToAnotherPrefix {
 
+		// tag::prefix[]
 		@Bean(defaultCandidate = false)
-		LockStore newStore(RedisClient client) {
-			return new LettuceLockStore(client, RedisURI.create(RedisServer.shared().url()), "moved");
+		LockStore newStore(RedisClient client, @Value("${spring.data.redis.url}") String url) {
+			return new LettuceLockStore(client, RedisURI.create(url), "shop-production");
 		}
+		// end::prefix[]
 
 	}
 
