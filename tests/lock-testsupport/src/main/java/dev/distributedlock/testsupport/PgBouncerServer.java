@@ -25,7 +25,7 @@ import java.util.List;
 /**
  * PgBouncer, Debian's package {@code pgbouncer}, in front of
  * {@link DatabaseServer#POSTGRESQL}. Passes a session on to the next client after each
- * transaction.
+ * transaction. For the database {@code statements}, it does so after each statement.
  */
 public final class PgBouncerServer extends TestServer {
 
@@ -46,13 +46,14 @@ public final class PgBouncerServer extends TestServer {
 		Path users = Files.writeString(process.folder().resolve("users"), "\"postgres\" \"\"\n");
 		Path settings = Files.writeString(process.folder().resolve("settings"), """
 				[databases]
-				* = host=%s port=%s
+				* = host=%1$s port=%2$s
+				statements = host=%1$s port=%2$s dbname=postgres pool_mode=statement
 				[pgbouncer]
 				listen_addr = 127.0.0.1
-				listen_port = %s
+				listen_port = %3$s
 				unix_socket_dir =
 				auth_type = trust
-				auth_file = %s
+				auth_file = %4$s
 				ignore_startup_parameters = extra_float_digits
 				pool_mode = transaction
 				default_pool_size = 5

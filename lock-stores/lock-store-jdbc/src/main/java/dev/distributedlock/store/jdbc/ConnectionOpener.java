@@ -44,6 +44,10 @@ final class ConnectionOpener implements AutoCloseable {
 	 * The store's own connections also pass the timeout to their driver, which ends the thread.
 	 * Other logins may block forever, so the deadline doubles with every ten that are in flight.
 	 * That limits their threads to about a hundred after a day, without ever giving up.
+	 *
+	 * A short timeout lets a driver try its next host, but a slow server may never meet it. After
+	 * such a failure, one login therefore has the long timeout. Its deadline stays short, so that
+	 * the next login does not wait for it.
 	 */
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -75,6 +79,10 @@ final class ConnectionOpener implements AutoCloseable {
 	@GuardedBy("this")
 	private boolean waking;
 
+	/** Whether a login has used up the short timeout since the last one began. */
+	@GuardedBy("this")
+	private boolean timedOut;
+
 	/**
 	 * Creates the opener.
 	 * @param commandTimeout how long callers wait, which no deadline may undercut
@@ -105,10 +113,11 @@ final class ConnectionOpener implements AutoCloseable {
 	private synchronized Login newLogin(Recipient recipient) {
 		Duration timeout = (this.waking || !this.connected) ? ChangingSettings.WAKE_UP_TIMEOUT : TIMEOUT;
 		Duration longest = (timeout.compareTo(this.commandTimeout) > 0) ? timeout : this.commandTimeout;
-		Login login = new Login(recipient, timeout,
+		Login login = new Login(recipient, this.timedOut ? ChangingSettings.WAKE_UP_TIMEOUT : timeout,
 				longest.plus(GRACE).multipliedBy(1L << (this.logins.size() / LOGINS_PER_DOUBLING)));
 		this.logins.add(login);
 		this.waking = false;
+		this.timedOut = false;
 		return login;
 	}
 
@@ -157,6 +166,8 @@ final class ConnectionOpener implements AutoCloseable {
 		private final Duration timeout;
 
 		private final Duration deadline;
+
+		private final long began = ConnectionOpener.this.timeline.nanos();
 
 		private Runnable cancelDeadline = Timeline.NO_TASK;
 
@@ -237,6 +248,8 @@ final class ConnectionOpener implements AutoCloseable {
 				this.thread = null;
 				ConnectionOpener.this.logins.remove(this);
 				ConnectionOpener.this.connected |= succeeded;
+				ConnectionOpener.this.timedOut |= !succeeded && this.timeout.equals(TIMEOUT)
+						&& ConnectionOpener.this.timeline.nanos() - this.began >= TIMEOUT.toNanos();
 			}
 			this.cancelDeadline.run();
 		}

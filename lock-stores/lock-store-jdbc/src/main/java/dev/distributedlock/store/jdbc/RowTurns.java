@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 
 import dev.distributedlock.internal.Guides;
 import dev.distributedlock.store.jdbc.LockTable.Message;
@@ -64,6 +65,13 @@ final class RowTurns {
 	private static final long CROWDED_MICROS = 3 * MICROS;
 
 	private static final int MAX_CROWDED = 1_000;
+
+	/**
+	 * PgBouncer in statement mode closes a connection that begins a transaction. Its
+	 * other errors have the same SQL state.
+	 */
+	private static final Pattern NO_TRANSACTIONS = Pattern
+		.compile("(transaction blocks|long transactions) not allowed");
 
 	/** The database clock at the last conflict, by the id of the lock. */
 	private final Map<String, Long> conflicts = new ConcurrentHashMap<>();
@@ -133,18 +141,28 @@ final class RowTurns {
 			}
 			catch (SQLException ex) {
 				if (SqlProblem.isDisconnect(ex)) {
+					// The call is then repeated on another connection, without a turn.
+					if (NO_TRANSACTIONS.matcher(String.valueOf(ex.getMessage())).find()) {
+						giveUp(ex);
+					}
 					throw ex;
 				}
 				close();
 				// If this fails too, the turn was not the problem.
 				Reading reading = this.table.readFromPrimary(this.connection, this.id);
-				if (!SqlProblem.of(ex).isTemporary() && !RowTurns.this.unavailable.getAndSet(true)) {
-					logger.warn(
-							"The database, or an SQL firewall, rejects advisory locks: {}. Calls can fail if "
-									+ "many instances share a read lock or permits. See {}",
-							SqlProblem.text(ex), Guides.URL + "reference/stores/jdbc.md#readers-and-permits");
+				if (!SqlProblem.of(ex).isTemporary()) {
+					giveUp(ex);
 				}
 				return reading;
+			}
+		}
+
+		private void giveUp(SQLException rejection) {
+			if (!RowTurns.this.unavailable.getAndSet(true)) {
+				logger.warn(
+						"The database, a pooler or an SQL firewall rejects advisory locks: {}. Calls can fail if "
+								+ "many instances share a read lock or permits. See {}",
+						SqlProblem.text(rejection), Guides.URL + "reference/stores/jdbc.md#readers-and-permits");
 			}
 		}
 

@@ -63,6 +63,8 @@ class ConnectionOpenerTests {
 
 	private boolean full;
 
+	private boolean driverTimesOut;
+
 	ConnectionOpenerTests() throws SQLException {
 		given(this.settings.settings()).willReturn("");
 		given(this.settings.address()).will((call) -> this.address);
@@ -70,6 +72,10 @@ class ConnectionOpenerTests {
 			this.timeouts.add(call.<Duration>getArgument(0).toSeconds());
 			if (this.full) {
 				throw new SQLException("too many connections for role", "53300");
+			}
+			if (this.driverTimesOut && this.loginTime.compareTo(call.getArgument(0)) > 0) {
+				this.threads.block(call.<Duration>getArgument(0).toNanos());
+				throw new SQLException("The connection attempt failed", "08001");
 			}
 			this.threads.block(this.loginTime.toNanos());
 			return connect();
@@ -144,6 +150,29 @@ class ConnectionOpenerTests {
 		this.threads.advance(Duration.ofSeconds(2));
 		assertThat(this.opened).hasSize(2);
 		assertThat(this.opener.opening()).isZero();
+	}
+
+	@Test
+	void slowServerIsReachedByTheLoginAfterATimeout() {
+		open();
+		this.driverTimesOut = true;
+		this.loginTime = Duration.ofSeconds(7);
+		assertThat(open()).isEqualTo(5);
+		assertThat(open()).isEqualTo(6);
+		this.threads.advance(Duration.ofSeconds(1));
+		assertThat(this.opened).hasSize(2);
+	}
+
+	/** A driver with several hosts tries the next one only after its timeout. */
+	@Test
+	void everySecondLoginKeepsTheShortTimeoutWhileNoneGetsAResponse() {
+		open();
+		this.driverTimesOut = true;
+		this.loginTime = FOREVER;
+		for (int i = 0; i < 20; i++) {
+			assertThat(open()).isEqualTo((i % 2 == 0) ? 5 : 6);
+		}
+		assertThat(this.timeouts.subList(1, 5)).containsExactly(5L, 30L, 5L, 30L);
 	}
 
 	@Test

@@ -23,9 +23,13 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.testsupport.PgBouncerServer;
@@ -33,6 +37,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,7 +48,12 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The store behind a pooler that passes the sessions of the store on to the application.
  */
 @Tag("merge")
+@ExtendWith(OutputCaptureExtension.class)
 class PgBouncerIntegrationTests {
+
+	private static final String WARNING = "rejects advisory locks";
+
+	private static final Duration PATIENCE = Duration.ofSeconds(30);
 
 	private final String database = Database.newTable();
 
@@ -83,6 +96,37 @@ class PgBouncerIntegrationTests {
 					.join();
 				assertThat(sessions()).containsExactly("serializable, commits on, listening to nothing");
 			}
+		}
+	}
+
+	/** PgBouncer closes a connection that begins a transaction. */
+	@Test
+	void permitsWorkInStatementMode(CapturedOutput output) {
+		String url = PgBouncerServer.SHARED.url().replace("/postgres", "/statements");
+		String table = Database.newTable();
+		JdbcLockStoreOptions options = JdbcLockStoreOptions.builder().table(table).build();
+		try (HikariDataSource pool = Database.POSTGRESQL.pool(20, (config) -> config.setJdbcUrl(url));
+				JdbcLockStore one = new JdbcLockStore(pool, options);
+				JdbcLockStore other = new JdbcLockStore(pool, options);
+				DefaultLockRegistry here = DefaultLockRegistry.builder(one).commandTimeout(PATIENCE).build();
+				DefaultLockRegistry there = DefaultLockRegistry.builder(other).commandTimeout(PATIENCE).build()) {
+			one.createTable();
+			LockRequest permit = LockRequest.of("exports").permits(1000).waitTime(Duration.ZERO);
+			Function<LockRegistry, CompletableFuture<?>> caller = (locks) -> CompletableFuture.runAsync(() -> {
+				// Each instance warns once, after its first conflict.
+				for (int i = 0; i < 50 || (i < 5000 && !output.getAll().contains(WARNING)); i++) {
+					locks.acquire(permit).close();
+				}
+			}, (task) -> new Thread(task).start());
+			try (LockLease lasting = here.acquire(permit).detach()) {
+				assertThat(Stream.of(here, there, here, there).map(caller).toList())
+					.allSatisfy((calls) -> assertThat(calls).succeedsWithin(Duration.ofMinutes(3)));
+				lasting.ensureValid();
+			}
+			assertThat(output).contains(WARNING, "statement pooling");
+		}
+		finally {
+			Database.execute(this.operator, "drop table if exists " + table);
 		}
 	}
 
