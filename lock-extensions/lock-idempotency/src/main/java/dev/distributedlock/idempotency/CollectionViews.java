@@ -19,12 +19,17 @@ import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.RandomAccess;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +70,28 @@ final class CollectionViews {
 			addFields(view, parts);
 		}
 		return parts.stream().filter(CollectionViews::isCollectionOrMap).map(Object.class::cast).toList();
+	}
+
+	/** Returns what is left after removing all wrappers that have no other state. */
+	static Object unwrap(Object view) {
+		Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>(2));
+		Object inner = view;
+		while (visited.add(inner) && (DataFields.isJdk(inner.getClass()) || hasOneField(inner.getClass()))) {
+			inner = wrappedBy(inner).stream().findFirst().orElse(inner);
+		}
+		return inner;
+	}
+
+	/** The JDK's abstract collections have only counters and caches. */
+	private static boolean hasOneField(Class<?> type) {
+		long fields = 0;
+		Class<?> each = type;
+		for (; !DataFields.isJdk(each); each = each.getSuperclass()) {
+			fields += Stream.of(each.getDeclaredFields())
+				.filter((field) -> !Modifier.isStatic(field.getModifiers()))
+				.count();
+		}
+		return fields == 1 && (each == Object.class || Modifier.isAbstract(each.getModifiers()));
 	}
 
 	/** The JDK's fields are closed to reflection, but not to serialization. */

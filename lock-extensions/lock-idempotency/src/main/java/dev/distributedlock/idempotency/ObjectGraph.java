@@ -20,12 +20,10 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +33,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import jakarta.persistence.EmbeddedId;
@@ -46,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * Computes digests of all data that is reachable from a value: its runtime classes, their
@@ -130,7 +130,8 @@ final class ObjectGraph {
 	static SortedMap<String, String> ofArgument(String name, ResolvableType declared, @Nullable Object value,
 			Set<String> ignored) {
 		ObjectGraph graph = new ObjectGraph(false, ignored);
-		graph.hasEntities = !ignored.contains(name) && LoadedEntities.areIn(value);
+		Set<String> fields = ignored.stream().map(StringUtils::unqualify).collect(Collectors.toSet());
+		graph.hasEntities = !ignored.contains(name) && LoadedEntities.findIn(value, fields).isPresent();
 		return graph.digests(name, declared, value);
 	}
 
@@ -366,12 +367,8 @@ final class ObjectGraph {
 	}
 
 	private void addFields(String path, ResolvableType declared, Object value) throws IllegalAccessException {
-		writeClass(path, declared, value.getClass());
-		addFieldValues(path, declared, value);
-	}
-
-	private void addFieldValues(String path, ResolvableType declared, Object value) throws IllegalAccessException {
 		Class<?> type = value.getClass();
+		writeClass(path, declared, type);
 		ResolvableType owner = (declared.toClass() == type) ? declared : ResolvableType.forClass(type);
 		DataFields data = DataFields.of(type);
 		if (!this.hasEntities) {
@@ -420,20 +417,16 @@ final class ObjectGraph {
 	private static final class Lazy {
 
 		/** Adds what identifies a lazy value, and returns whether that was all of it. */
-		static boolean add(ObjectGraph graph, String path, ResolvableType declared, Object value)
-				throws IllegalAccessException {
-			if (CollectionViews.isCollectionOrMap(value) && !graph.ancestors.containsKey(value)) {
-				boolean loaded = true;
-				for (PersistentCollection<?> collection : behind(value)) {
-					addOwner(graph, path, collection);
-					loaded &= collection.wasInitialized();
-				}
-				if (!loaded) {
-					graph.enter(path, value);
-					graph.addFieldValues(path, declared, value);
-					graph.ancestors.remove(value);
-				}
-				return !loaded;
+		static boolean add(ObjectGraph graph, String path, ResolvableType declared, Object value) {
+			if (CollectionViews.isCollectionOrMap(value)
+					&& CollectionViews.unwrap(value) instanceof PersistentCollection<?> collection) {
+				graph.write(path + "@owner", String.valueOf(collection.getRole()));
+				graph.add(path + "@owner", ResolvableType.NONE, collection.getKey());
+				// Hibernate queues additions to a collection that is not loaded.
+				List<Object> added = new ArrayList<>();
+				collection.queuedAdditionIterator().forEachRemaining(added::add);
+				graph.add(path + "@added", ResolvableType.NONE, added);
+				return !collection.wasInitialized();
 			}
 			LazyInitializer proxy = HibernateProxy.extractLazyInitializer(value);
 			if (proxy != null && !proxy.isUninitialized()) {
@@ -452,32 +445,6 @@ final class ObjectGraph {
 						proxy.getInternalIdentifier());
 			}
 			return proxy != null;
-		}
-
-		/** Returns Hibernate's collections that a value is, or is a view of. */
-		private static List<PersistentCollection<?>> behind(Object value) {
-			List<PersistentCollection<?>> found = new ArrayList<>();
-			Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>(2));
-			Deque<Object> pending = new ArrayDeque<>(List.of(value));
-			while (!pending.isEmpty()) {
-				Object next = pending.remove();
-				if (visited.add(next)) {
-					if (next instanceof PersistentCollection<?> collection) {
-						found.add(collection);
-					}
-					pending.addAll(CollectionViews.wrappedBy(next));
-				}
-			}
-			return found;
-		}
-
-		private static void addOwner(ObjectGraph graph, String path, PersistentCollection<?> collection) {
-			graph.write(path + "@owner", String.valueOf(collection.getRole()));
-			graph.add(path + "@owner", ResolvableType.NONE, collection.getKey());
-			// Hibernate queues additions to a collection that is not loaded.
-			List<Object> added = new ArrayList<>();
-			collection.queuedAdditionIterator().forEachRemaining(added::add);
-			graph.add(path + "@added", ResolvableType.NONE, added);
 		}
 
 		private static boolean isId(Field field, Class<?> entity) {

@@ -15,8 +15,11 @@
  */
 package dev.distributedlock.idempotency;
 
+import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -116,6 +119,39 @@ class HibernateArgumentsTests {
 		return customer;
 	}
 
+	@Test
+	void viewsOfACollectionThatIsNotLoadedDifferInTheirOtherState() {
+		assertDiffer(request((session) -> withCard(session, "4333")), request((session) -> withCard(session, "4444")));
+		assertDiffer(request((session) -> Collections.unmodifiableList(session.find(Customer.class, 1L).cards)),
+				request((session) -> Collections.unmodifiableList(session.find(Customer.class, 2L).cards)));
+	}
+
+	private static List<String> withCard(Session session, String card) {
+		List<String> cards = session.find(Customer.class, 1L).cards;
+		return Collections.unmodifiableList(new AbstractList<>() {
+
+			@Override
+			public String get(int index) {
+				return (index > 0) ? cards.get(index - 1) : card;
+			}
+
+			@Override
+			public int size() {
+				return cards.size() + 1;
+			}
+
+		});
+	}
+
+	@Test
+	void servicesInEnumsAndInFieldsThatAreNotDataAreNotSearched() {
+		assertThat(LoadedEntities.findIn(new Command(Kind.PAY, Optional.of(customer(1, "4111"))), Set.of("service")))
+			.isEmpty();
+		assertThat(LoadedEntities.findIn(new Command(Kind.PAY, ""), Set.of())).isEmpty();
+		assertThat(LoadedEntities.findIn(new Command(Kind.PAY, customer(1, "4111")), Set.of("service")))
+			.contains(Customer.class);
+	}
+
 	/** A request body may be an entity, with or without an ID. */
 	@Test
 	void entitiesWithTheSameIdAndOtherDataDiffer() {
@@ -161,6 +197,18 @@ class HibernateArgumentsTests {
 			return List.copyOf(this.cards);
 		}
 
+	}
+
+	enum Kind {
+
+		PAY;
+
+		@SuppressWarnings({ "ImmutableEnumChecker", "unused" })
+		private final Customer cached = new Customer();
+
+	}
+
+	record Command(Kind kind, Object service) {
 	}
 
 	record Cards(List<String> all) {

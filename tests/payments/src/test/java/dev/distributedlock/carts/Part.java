@@ -66,6 +66,8 @@ enum Part {
 
 	VIEW_THAT_READS_ENTITIES((cart) -> Lists.transform(List.of(cart), (each) -> each.getItems().size())),
 
+	PLAIN_VIEW_OF_A_LIBRARY((cart) -> Lists.reverse(cart.tags())),
+
 	OWN_LIST((cart) -> new OwnList(cart.tags())),
 
 	CACHING_GETTER(CachedSize::new),

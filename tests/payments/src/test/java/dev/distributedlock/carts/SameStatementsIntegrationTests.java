@@ -49,11 +49,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SameStatementsIntegrationTests {
 
 	/**
-	 * The first two fail before the method runs, because they are not values. The
-	 * elements of the third exist only as the results of the application's function.
+	 * The first two fail before the method runs, because they are not values. The others
+	 * compute their elements, which must be compared.
 	 */
-	private static final Set<Part> NO_ARGUMENTS = EnumSet.of(Part.PROJECTION, Part.LAMBDA,
-			Part.VIEW_THAT_READS_ENTITIES);
+	private static final Set<Part> NO_ARGUMENTS = EnumSet.of(Part.PROJECTION, Part.LAMBDA, Part.VIEW_OF_A_LIBRARY,
+			Part.KEYS_OF_A_VIEW, Part.VIEW_THAT_READS_ENTITIES);
 
 	@ParameterizedTest(name = "open in view: {0}, enhanced: {1}")
 	@CsvSource({ "true,false", "false,false", "true,true", "false,true" })
