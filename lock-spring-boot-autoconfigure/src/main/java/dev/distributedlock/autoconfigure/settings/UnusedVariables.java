@@ -32,11 +32,10 @@ import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
@@ -66,14 +65,16 @@ final class UnusedVariables {
 		return LockSettings.canonicalName(variable).startsWith(LockSettings.canonicalName(property.toString()));
 	}
 
-	static boolean hasIndex(String variable) {
-		return INDEX.matcher(variable).find();
-	}
-
-	List<String> in(SystemEnvironmentPropertySource variables) {
-		return Stream.of(variables.getPropertyNames())
-			.filter((variable) -> beginsWith(variable, KnownProperties.ROOT) && resemblesProperty(variable))
-			.filter((variable) -> !isBound(variable, variables.getName()) && !isInPlaceholder(variable))
+	/**
+	 * Also searches other sources, where such a name has no effect, as in an imported
+	 * {@code .env} file.
+	 */
+	List<String> in(EnumerablePropertySource<?> source) {
+		boolean variables = source instanceof SystemEnvironmentPropertySource;
+		return Stream.of(source.getPropertyNames())
+			.filter((name) -> beginsWith(name, KnownProperties.ROOT) && !OF_A_SERVICE.matcher(name).matches())
+			.filter((name) -> variables ? !isBound(name, source.getName()) : name.matches("[A-Z\\d]+(_[A-Z\\d]+)+"))
+			.filter((name) -> !isInPlaceholder(name))
 			.toList();
 	}
 
@@ -81,14 +82,9 @@ final class UnusedVariables {
 	String describe(String variable) {
 		return SimilarNames.find(variable, this.known.names())
 			.map((property) -> property.replace("-", "").replace('.', '_').toUpperCase(Locale.ROOT))
-			.map((meant) -> variable + " (did you mean " + meant + "?)")
+			.map((meant) -> variable + (meant.equals(variable) ? " (which works only as an environment variable)"
+					: " (did you mean " + meant + "?)"))
 			.orElse(variable);
-	}
-
-	private boolean resemblesProperty(String variable) {
-		return !OF_A_SERVICE.matcher(variable).matches()
-				&& (this.known.shapes().keySet().stream().anyMatch((property) -> beginsWith(variable, property))
-						|| SimilarNames.find(variable, this.known.names()).isPresent());
 	}
 
 	private boolean isBound(String variable, String sourceName) {
@@ -136,13 +132,10 @@ final class UnusedVariables {
 	private boolean isInPlaceholder(String variable) {
 		Pattern placeholder = Pattern.compile("\\$\\{" + Pattern.quote(variable) + "[:}]");
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.environment)) {
-			if (source instanceof IterableConfigurationPropertySource names) {
-				for (ConfigurationPropertyName name : names.filter(KnownProperties.ROOT::isAncestorOf)) {
-					ConfigurationProperty property = source.getConfigurationProperty(name);
-					if (property != null && placeholder.matcher(property.getValue().toString()).find()) {
-						return true;
-					}
-				}
+			if (source.getUnderlyingSource() instanceof EnumerablePropertySource<?> values
+					&& Stream.of(values.getPropertyNames())
+						.anyMatch((name) -> placeholder.matcher(String.valueOf(values.getProperty(name))).find())) {
+				return true;
 			}
 		}
 		return false;

@@ -94,7 +94,7 @@ class UnusedSettingsTests {
 	@ParameterizedTest
 	@CsvSource({ "'distributed-lock.secret: [hush, hush]',OTHER", "'distributed-lock.secret: {hush}',OTHER",
 			"'',DISTRIBUTEDLOCK_SECRET_0", "'distributed-lock.secret: hush',DISTRIBUTED_LOCK_SECRET_0_",
-			"'',DISTRIBUTEDLOCK_SECRET_KEY", "'',DISTRIBUTEDLOCK_SECRETS" })
+			"'',DISTRIBUTEDLOCK_SECRET_KEY", "'',DISTRIBUTEDLOCK_SECRETS", "'DISTRIBUTEDLOCK_SECRET: hush',OTHER" })
 	void secretThatHasNoEffectFailsAtStartup(String yaml, String variable) {
 		assertThatExceptionOfType(StoreStartupException.class).isThrownBy(() -> report(environment(yaml, variable)))
 			.withMessageContaining("distributed-lock.secret")
@@ -109,6 +109,9 @@ class UnusedSettingsTests {
 			"'',DISTRIBUTED_LOCK_KAFKA_PROPERTIES_ACKS,DISTRIBUTED_LOCK_KAFKA_PROPERTIES_ACKS",
 			"'distributed-lock.locks.a.wait-time: 1s',DISTRIBUTED_LOCK_LOCKS_A_WAITTIME,LOCKS_A_WAITTIME",
 			"'distributed-lock.secret: hush',DISTRIBUTEDLOCK_SECRET_FILE,DISTRIBUTEDLOCK_SECRET_FILE",
+			"'distributed-lock.secret: hush',DISTRIBUTEDLOCK_SECRET_BASE64,DISTRIBUTEDLOCK_SECRET_BASE64",
+			"'',DISTRIBUTEDLOCK_PREFIX,DISTRIBUTEDLOCK_PREFIX",
+			"'DISTRIBUTEDLOCK_KEYPREFIX: hush',OTHER,works only as an environment variable",
 			"'distributed-lock.etcd.endpoints: {hush: a}',OTHER,a map instead of a list" })
 	void otherSettingsWithoutEffectAreReported(String yaml, String variable, String message) throws IOException {
 		assertThat(report(environment(yaml, variable))).contains(REPORT, message).doesNotContain("hush");
@@ -124,8 +127,9 @@ class UnusedSettingsTests {
 			"DISTRIBUTEDLOCK_KEY_PREFIX" })
 	void variableThatIsBoundOrReferencedOrFromKubernetesIsNotReported(String variable) throws IOException {
 		assertThat(report(environment("""
+				shop.secret: ${DISTRIBUTEDLOCK_SECRET_OF_2026:}
 				distributed-lock:
-				  secret: ${DISTRIBUTEDLOCK_SECRET_OF_2026:}
+				  secret: ${shop.secret}
 				  key-prefix: ${DISTRIBUTEDLOCK_KEY_PREFIX:lock}
 				  etcd.endpoints: [a, b]
 				  kafka.properties: { security.protocol: SSL }""", variable))).isEmpty();
