@@ -27,9 +27,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.zip.CRC32;
 
@@ -37,6 +35,7 @@ import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StoredLock;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.internal.concurrent.TimerThread;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
@@ -78,7 +77,7 @@ public class LogLockStore implements LockStore {
 
 	private final Messages messages;
 
-	private final TimerThread timer;
+	private final Timeline timer;
 
 	private final List<LogPartition> partitions;
 
@@ -95,6 +94,12 @@ public class LogLockStore implements LockStore {
 	 * @param responseTimeout how long to wait for a response
 	 */
 	public LogLockStore(String name, ReplicatedLog log, Duration responseTimeout) {
+		this(name, log, responseTimeout, new TimerThread("distributed-lock-" + name + "-timer"),
+				new Messages("distributed-lock-" + name), UUID.randomUUID());
+	}
+
+	LogLockStore(String name, ReplicatedLog log, Duration responseTimeout, Timeline timer, Messages messages,
+			UUID session) {
 		this.name = Objects.requireNonNull(name, "'name' must not be null");
 		this.log = Objects.requireNonNull(log, "'log' must not be null");
 		this.traits = StoreTraits.builder()
@@ -103,9 +108,8 @@ public class LogLockStore implements LockStore {
 			.leases(Duration.ofMillis(1), LogCodec.MAX_LEASE)
 			.commandTimeout(responseTimeout)
 			.build();
-		this.messages = new Messages("distributed-lock-" + name);
-		this.timer = new TimerThread("distributed-lock-" + name + "-timer");
-		UUID session = UUID.randomUUID();
+		this.messages = messages;
+		this.timer = timer;
 		List<LogPartition> all = new ArrayList<>();
 		this.partitions = all;
 		this.greeting = new PartitionCountCheck(all);
@@ -259,7 +263,9 @@ public class LogLockStore implements LockStore {
 			this.partitions.forEach((partition) -> partition.stop(failure));
 			this.repeats.forEach(RetryBatcher::send);
 			this.log.close();
-			this.timer.close();
+			if (this.timer instanceof TimerThread thread) {
+				thread.close();
+			}
 			this.messages.close();
 		}
 	}
@@ -269,10 +275,8 @@ public class LogLockStore implements LockStore {
 			.map((partition) -> partition.send(new Bye()).toCompletableFuture())
 			.toArray(CompletableFuture<?>[]::new);
 		try {
-			CompletableFuture.allOf(responses).get(BYE_MILLIS, TimeUnit.MILLISECONDS);
-		}
-		catch (ExecutionException | TimeoutException ex) {
-			// The other instances remove the waiters after some time.
+			// Without a response, the other instances remove the waiters after some time.
+			this.timer.awaitResponse(CompletableFuture.allOf(responses), TimeUnit.MILLISECONDS.toNanos(BYE_MILLIS));
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -15,6 +15,8 @@
  */
 package dev.distributedlock.store.log;
 
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -46,13 +48,20 @@ final class Messages implements AutoCloseable {
 
 	private final StoreListeners listeners = new StoreListeners();
 
-	private final ThreadPoolExecutor thread;
+	private final Executor thread;
 
 	Messages(String name) {
 		// The thread inherits no thread-locals, so listeners do not run as the user whose
 		// call created the store.
-		this.thread = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
-				new DaemonThreads(name));
+		this(new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new DaemonThreads(name)));
+	}
+
+	/**
+	 * Creates an instance.
+	 * @param thread runs tasks one at a time, in order
+	 */
+	Messages(Executor thread) {
+		this.thread = thread;
 	}
 
 	Subscription subscribe(StoreListener listener) {
@@ -79,7 +88,9 @@ final class Messages implements AutoCloseable {
 	/** Stops the thread after all pending responses and messages have been delivered. */
 	@Override
 	public void close() {
-		this.thread.shutdown();
+		if (this.thread instanceof ExecutorService service) {
+			service.shutdown();
+		}
 	}
 
 }

@@ -16,8 +16,8 @@
 package dev.distributedlock.store.record;
 
 import java.util.HexFormat;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
 
 import dev.distributedlock.internal.concurrent.DaemonThreads;
 import dev.distributedlock.store.record.RecordSnapshot.Now;
@@ -39,8 +39,10 @@ final class ClockSkewDetector {
 	/** How long skew is remembered after it was last observed. */
 	private static final long MEMORY = TimeUnit.HOURS.toMicros(1);
 
+	private final RandomGenerator random;
+
 	/** Marks the stamps of this instance. */
-	private final String id = "/" + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
+	private final String id;
 
 	private @Nullable String skew;
 
@@ -48,9 +50,14 @@ final class ClockSkewDetector {
 
 	private boolean confirmed;
 
+	ClockSkewDetector(RandomGenerator random) {
+		this.random = random;
+		this.id = "/" + HexFormat.of().toHexDigits(random.nextInt());
+	}
+
 	/** Returns a unique stamp that begins with the wall clock. */
 	String stamp(Now now) {
-		return now.wall() + this.id + Long.toHexString(ThreadLocalRandom.current().nextLong());
+		return now.wall() + this.id + Long.toHexString(this.random.nextLong());
 	}
 
 	/**

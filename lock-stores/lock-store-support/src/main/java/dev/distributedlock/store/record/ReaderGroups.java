@@ -20,8 +20,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
 
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.store.state.LockRecord;
@@ -60,10 +60,13 @@ final class ReaderGroups {
 
 	private final String address;
 
+	private final RandomGenerator random;
+
 	private final Map<String, Group> groups = new HashMap<>();
 
-	ReaderGroups(String address) {
+	ReaderGroups(String address, RandomGenerator random) {
 		this.address = address;
+		this.random = random;
 	}
 
 	/** Returns whether no member may still hold the lock. */
@@ -168,7 +171,7 @@ final class ReaderGroups {
 	}
 
 	private String add(Group group) {
-		String name = "readers-" + Long.toHexString(ThreadLocalRandom.current().nextLong());
+		String name = "readers-" + Long.toHexString(this.random.nextLong());
 		this.groups.put(name, group);
 		return name;
 	}

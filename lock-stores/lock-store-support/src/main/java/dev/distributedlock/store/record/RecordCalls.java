@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.random.RandomGenerator;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
@@ -55,6 +56,8 @@ final class RecordCalls implements Executor {
 
 	private final InstantSource wall;
 
+	private final RandomGenerator random;
+
 	private final ClockSkewDetector skewDetector;
 
 	/**
@@ -63,15 +66,15 @@ final class RecordCalls implements Executor {
 	 * @param timeout how long to wait for a response
 	 * @param timeline the clock and the thread
 	 * @param wall the wall clock
-	 * @param skewDetector compares the wall clock with those of other instances
+	 * @param random the source of all random numbers
 	 */
-	RecordCalls(RecordStore store, Duration timeout, Timeline timeline, InstantSource wall,
-			ClockSkewDetector skewDetector) {
+	RecordCalls(RecordStore store, Duration timeout, Timeline timeline, InstantSource wall, RandomGenerator random) {
 		this.store = store;
 		this.timeout = timeout;
 		this.timeline = timeline;
 		this.wall = wall;
-		this.skewDetector = skewDetector;
+		this.random = random;
+		this.skewDetector = new ClockSkewDetector(random);
 	}
 
 	RecordStore store() {
@@ -84,6 +87,10 @@ final class RecordCalls implements Executor {
 
 	Timeline timeline() {
 		return this.timeline;
+	}
+
+	RandomGenerator random() {
+		return this.random;
 	}
 
 	ClockSkewDetector skewDetector() {

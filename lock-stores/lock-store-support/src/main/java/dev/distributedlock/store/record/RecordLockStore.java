@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.random.RandomGenerator;
 
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
@@ -79,7 +80,7 @@ public class RecordLockStore implements LockStore {
 	private final LockCache locks;
 
 	/** Identifies this instance in the queue of a lock. */
-	private final String address = Long.toHexString(ThreadLocalRandom.current().nextLong());
+	private final String address;
 
 	/**
 	 * Creates a lock store with a default lease of 10 s and a command timeout of 2 s.
@@ -102,13 +103,14 @@ public class RecordLockStore implements LockStore {
 	 */
 	public RecordLockStore(String name, RecordStore store, StoreTraits.Builder traits, long tokenOffset) {
 		this(name, store, traits, new RecordTokens(tokenOffset), new TimerThread("distributed-lock-" + name),
-				InstantSource.system());
+				InstantSource.system(), () -> ThreadLocalRandom.current().nextLong());
 	}
 
 	RecordLockStore(String name, RecordStore store, StoreTraits.Builder traits, RecordTokens tokens, Timeline timeline,
-			InstantSource wall) {
+			InstantSource wall, RandomGenerator random) {
 		Duration timeout = Objects.requireNonNullElse(traits.build().commandTimeout(), DEFAULT_COMMAND_TIMEOUT);
 		this.name = name;
+		this.address = Long.toHexString(random.nextLong());
 		if (store.waitingRoom().isEmpty()) {
 			traits.with(StoreFeature.EXPENSIVE_QUEUE);
 		}
@@ -117,7 +119,7 @@ public class RecordLockStore implements LockStore {
 					StoreFeature.ADMINISTRATION, StoreFeature.PROBE)
 			.commandTimeout(timeout)
 			.build();
-		this.calls = new RecordCalls(store, timeout, timeline, wall, new ClockSkewDetector());
+		this.calls = new RecordCalls(store, timeout, timeline, wall, random);
 		this.tokens = tokens;
 		this.locks = new LockCache(this.address, this.calls, tokens, this.listeners);
 	}

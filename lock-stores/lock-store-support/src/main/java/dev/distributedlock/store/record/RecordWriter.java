@@ -106,7 +106,7 @@ final class RecordWriter {
 		this.tokens = tokens;
 		this.backoff = backoff;
 		this.listener = listener;
-		this.readers = new ReaderGroups(address);
+		this.readers = new ReaderGroups(address, calls.random());
 		this.grants = new OwnGrants(address);
 		this.tickets = new Tickets(key, address, calls.store().waitingRoom().isPresent());
 	}
@@ -412,7 +412,7 @@ final class RecordWriter {
 
 		private void retry() {
 			requireTime();
-			long pause = RecordWriter.this.backoff.pauseAfter(++this.rejections);
+			long pause = RecordWriter.this.backoff.pauseAfter(++this.rejections, RecordWriter.this.calls.random());
 			if (pause > 0 && hasOnly(Kind.ATTEMPT)) {
 				// The record known now would be stale after the pause, so the write would
 				// be rejected again.

@@ -15,8 +15,8 @@
  */
 package dev.distributedlock.store.record;
 
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
 
 /**
  * Decides when this instance backs off before it writes a record, so that all instances
@@ -64,8 +64,8 @@ final class WriteBackoff {
 	}
 
 	/** Returns the pause for attempts whose write was rejected, zero for none. */
-	long pauseAfter(int rejections) {
-		return (rejections < EAGER_WRITES) ? 0 : 1 + ThreadLocalRandom.current().nextLong(1 + gap());
+	long pauseAfter(int rejections, RandomGenerator random) {
+		return (rejections < EAGER_WRITES) ? 0 : 1 + random.nextLong(1 + gap());
 	}
 
 	private long gap() {

@@ -317,7 +317,7 @@ class RecordLockStoreTests {
 			RecordStore unused = (RecordStore) Proxy.newProxyInstance(getClass().getClassLoader(),
 					new Class<?>[] { RecordStore.class }, (proxy, method, arguments) -> null);
 			List<CompletionStage<Boolean>> queued = new ArrayList<>();
-			new RecordCalls(unused, Duration.ofSeconds(2), this.world, InstantSource.system(), new ClockSkewDetector())
+			new RecordCalls(unused, Duration.ofSeconds(2), this.world, InstantSource.system(), this.world.random)
 				.send((store) -> {
 					queued.add(driver.call(() -> executed.getAndSet(true)));
 					return new CompletableFuture<>();

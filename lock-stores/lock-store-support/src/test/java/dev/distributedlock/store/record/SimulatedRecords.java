@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -140,8 +141,11 @@ final class SimulatedRecords implements Timeline {
 
 	private long numbers;
 
+	private final SplittableRandom ofInstances;
+
 	SimulatedRecords(long seed) {
 		this.random = new Random(seed);
+		this.ofInstances = new SplittableRandom(seed);
 	}
 
 	@Override
@@ -203,7 +207,7 @@ final class SimulatedRecords implements Timeline {
 	LockStore instance(Duration ahead) {
 		Instant origin = Instant.parse("2027-01-01T00:00:00Z").plus(ahead);
 		return new RecordLockStore("simulated", new Client(), StoreTraits.builder(), new RecordTokens(this.tokenOffset),
-				this, () -> origin.plusNanos(this.now));
+				this, () -> origin.plusNanos(this.now), this.ofInstances.split());
 	}
 
 	private void transmit(Runnable arrival) {
