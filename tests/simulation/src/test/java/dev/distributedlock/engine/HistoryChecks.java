@@ -67,6 +67,8 @@ public final class HistoryChecks {
 
 	private long calmSince = Long.MAX_VALUE / 4;
 
+	private long settling = CALM;
+
 	private int sections;
 
 	private int excused;
@@ -94,6 +96,14 @@ public final class HistoryChecks {
 	/** Called when the faults end. */
 	public void calm() {
 		this.calmSince = this.time.now();
+	}
+
+	/**
+	 * Does the same for leases so long that a fault can end them after the usual time.
+	 */
+	void calm(long settling) {
+		calm();
+		this.settling = settling;
 	}
 
 	boolean allowsFaults() {
@@ -124,8 +134,8 @@ public final class HistoryChecks {
 		}
 	}
 
-	private boolean isCalm(long since) {
-		return since - this.calmSince > CALM;
+	boolean isCalm(long since) {
+		return since - this.calmSince > this.settling;
 	}
 
 	/**
@@ -197,7 +207,7 @@ public final class HistoryChecks {
 		long promised = section.isRenewed() ? lease * 6 / 10 : lease * 89 / 100;
 		long used = section.isRenewed() ? node.disturbances.spanWithin(lostAt - lease, lostAt)
 				: node.disturbances.spanWithin(lostAt - lease, section.since()) + lostAt - section.since();
-		if (used < promised - 3 * VirtualTime.MAX_ROUND_TRIP) {
+		if (used < promised - 3 * node.roundTrip()) {
 			overdue("lost after only " + used / MS + " ms: " + section);
 		}
 	}
@@ -259,7 +269,8 @@ public final class HistoryChecks {
 	/** Called after each step. */
 	public void step(long number) {
 		if ((number & 3) == 0) {
-			this.kept.values().removeIf((until) -> until <= this.time.now());
+			this.kept.entrySet()
+				.removeIf((end) -> end.getValue() - this.store.holdTolerance(end.getKey().since()) <= this.time.now());
 			for (OpenSection section : this.kept.keySet()) {
 				if (!section.isForgotten(this.store) && !this.store.holds(section.key(), section.owner())) {
 					violation("free before its minimum hold time is over: " + section);
@@ -292,6 +303,7 @@ public final class HistoryChecks {
 		Map<String, Long> before = new HashMap<>(this.nobodys);
 		this.nobodys.clear();
 		this.store.forEachHeld((key, owner) -> nodes.stream()
+			.filter((node) -> !key.equals(SimulatedJob.CLAIM))
 			.filter((node) -> node.owns(owner) && node.lossy() == 0 && !node.isPaused())
 			.filter((node) -> !isKnown(node, owner))
 			.forEach((node) -> lockedForNobody(owner, before.getOrDefault(owner, this.time.now()))));

@@ -28,7 +28,7 @@ import dev.distributedlock.LockStoreException;
  */
 public final class SimulatedNetwork {
 
-	/** The command timeout. */
+	/** The usual command timeout. */
 	public static final long TIMEOUT = 500 * VirtualTime.MS;
 
 	private static final long LATEST = 900 * VirtualTime.MS;
@@ -42,6 +42,8 @@ public final class SimulatedNetwork {
 	private final boolean ordered;
 
 	private long lastArrival;
+
+	private long downUntil;
 
 	/**
 	 * Creates the network of a node's current process.
@@ -62,18 +64,18 @@ public final class SimulatedNetwork {
 	 */
 	public <T> CompletionStage<T> send(Supplier<T> command, Supplier<?> repetition, Consumer<T> delivered) {
 		CompletableFuture<T> response = new CompletableFuture<>();
-		boolean requestLost = isLost();
+		boolean requestLost = isLost() || isDown();
 		boolean replyLost = isLost();
 		boolean twice = isLost();
 		long there = transit();
-		long back = this.time.delay(this.node.lossy());
-		if (requestLost || replyLost || there + back > VirtualTime.MAX_ROUND_TRIP) {
-			this.node.disturb((requestLost || replyLost) ? TIMEOUT : there + back);
+		long back = this.node.delay();
+		if (requestLost || replyLost || there + back > this.node.roundTrip()) {
+			this.node.disturb((requestLost || replyLost) ? this.node.timeout() : there + back);
 		}
 		if (!requestLost) {
 			this.time.after(there, () -> {
 				T result = command.get();
-				if (!replyLost && this.life == this.node.life()) {
+				if (!replyLost && !isDown() && this.life == this.node.life()) {
 					this.time.after(this.node, back, () -> {
 						if (response.complete(result)) {
 							delivered.accept(result);
@@ -87,7 +89,7 @@ public final class SimulatedNetwork {
 						() -> repeat(repetition));
 			}
 		}
-		this.time.after(this.node, TIMEOUT, () -> {
+		this.time.after(this.node, this.node.timeout(), () -> {
 			if (!response.isDone()) {
 				response.completeExceptionally(LockStoreException.retryable("no response"));
 			}
@@ -95,17 +97,44 @@ public final class SimulatedNetwork {
 		return response;
 	}
 
+	/**
+	 * Sometimes replaces a response with an error, as a server does that cannot tell
+	 * whether a command has had its effect.
+	 */
+	public <T> CompletionStage<T> mayFail(CompletionStage<T> response) {
+		return response.thenApply((result) -> {
+			if (isLost() && this.time.random.nextInt(3) == 0) {
+				this.node.disturb(this.node.timeout());
+				throw LockStoreException.retryable("unknown outcome");
+			}
+			return result;
+		});
+	}
+
 	/** Sends a message to the process. */
 	public void deliver(Runnable message) {
-		if (this.life != this.node.life()) {
+		if (this.life != this.node.life() || isDown()) {
 			return;
 		}
 		if (!isLost()) {
-			this.time.after(this.node, this.time.delay(this.node.lossy()), message);
+			this.time.after(this.node, this.node.delay(), message);
 		}
 		if (isLost()) {
 			this.time.after(this.node, this.time.random.nextInt(4000) * VirtualTime.MS, message);
 		}
+	}
+
+	/**
+	 * Loses everything for a time from now. Commands in flight are still executed, so
+	 * their outcome is unknown.
+	 */
+	public void interrupt(long nanos) {
+		this.downUntil = Math.max(this.downUntil, this.time.now() + nanos);
+		this.node.disturb(nanos + this.node.timeout());
+	}
+
+	public boolean isDown() {
+		return this.time.now() < this.downUntil;
 	}
 
 	private static void repeat(Supplier<?> command) {
@@ -117,7 +146,7 @@ public final class SimulatedNetwork {
 	}
 
 	private long transit() {
-		long delay = this.time.delay(this.node.lossy());
+		long delay = this.node.delay();
 		if (!this.ordered) {
 			return delay;
 		}

@@ -49,8 +49,6 @@ public final class SimulatedNode implements Timeline {
 
 	private static final long MS = VirtualTime.MS;
 
-	private static final int MAX_CALLERS = 5;
-
 	private final VirtualTime time;
 
 	private final StoreUnderTest store;
@@ -81,6 +79,8 @@ public final class SimulatedNode implements Timeline {
 	private boolean everPaused;
 
 	private double lossy;
+
+	private long distance;
 
 	private int callers;
 
@@ -115,7 +115,7 @@ public final class SimulatedNode implements Timeline {
 		this.life++;
 		this.callers = 0;
 		this.line = this.store.connect(this, this.checks);
-		Duration timeout = Duration.ofNanos(SimulatedNetwork.TIMEOUT);
+		Duration timeout = Duration.ofNanos(timeout());
 		Rejections rejections = new Rejections(LockKeyDisplay.PLAIN, "simulated", timeout, () -> "");
 		EventDispatcher listeners = new EventDispatcher(List.of(new Ear()), new EventQueue(this), this::later);
 		StoreGateway gateway = new StoreGateway(this.line, "simulated", this, timeout, rejections, listeners);
@@ -179,6 +179,26 @@ public final class SimulatedNode implements Timeline {
 		this.lossy = share;
 	}
 
+	/** Sets the time that the distance to the servers adds to each round trip. */
+	public void distance(long nanos) {
+		this.distance = nanos;
+	}
+
+	/** Returns the longest round trip to the servers without a fault. */
+	public long roundTrip() {
+		return VirtualTime.MAX_ROUND_TRIP + this.distance;
+	}
+
+	/** Returns the transit time of the next message to or from the servers. */
+	public long delay() {
+		return this.time.delay(this.lossy) + this.distance / 2;
+	}
+
+	/** Returns the command timeout, in nanoseconds. */
+	public long timeout() {
+		return this.store.timeout();
+	}
+
 	public void pause(long nanos) {
 		this.pausedUntil = Math.max(this.pausedUntil, this.time.now() + nanos);
 		this.everPaused = true;
@@ -196,6 +216,12 @@ public final class SimulatedNode implements Timeline {
 	public void kill() {
 		this.checks.died(this);
 		this.life++;
+	}
+
+	/** Closes the store, and ends the process for good. */
+	void shutDown() {
+		Objects.requireNonNull(this.line).close();
+		kill();
 	}
 
 	/** Starts no further callers. */
@@ -265,11 +291,17 @@ public final class SimulatedNode implements Timeline {
 		});
 	}
 
+	/** Does not wait, because no response can arrive while the only thread is blocked. */
+	@Override
+	public boolean awaitResponse(CompletableFuture<?> response, long nanos) {
+		return response.isDone();
+	}
+
 	/** Starts new callers repeatedly. */
 	public void work() {
 		if (this.checks.load() && !this.draining) {
 			this.time.after(this, (1 + this.time.random.nextInt(this.workload.maxGapMillis())) * MS, this::work);
-			if (this.callers < MAX_CALLERS) {
+			if (this.callers < this.workload.traffic().maxCallers()) {
 				call(this.time.random);
 			}
 		}
@@ -278,7 +310,7 @@ public final class SimulatedNode implements Timeline {
 	private void call(Random random) {
 		LockKey key = this.workload.keys().get(random.nextInt(this.workload.keys().size()));
 		long lease = this.workload.leaseMillis().get(random.nextInt(this.workload.leaseMillis().size()));
-		Duration wait = Duration.ofMillis((random.nextInt(5) == 0) ? 0 : 20 + random.nextInt(3000));
+		Duration wait = Duration.ofMillis(this.workload.traffic().waitMillis(random));
 		Duration least = Duration.ofMillis((random.nextInt(10) == 0) ? Math.min(lease, 120) : 0);
 		LockOptions options = LockOptions.builder()
 			.waitTime(wait)
@@ -286,13 +318,7 @@ public final class SimulatedNode implements Timeline {
 			.renew(random.nextInt(4) > 0)
 			.holdAtLeast(least)
 			.build();
-		LockRequest plain = new LockRequest("k", key, options);
-		LockRequest request = switch (random.nextInt(12)) {
-			case 0 -> plain.fair(true);
-			case 1 -> plain.shared();
-			case 2 -> plain.permits(2);
-			default -> plain;
-		};
+		LockRequest request = this.workload.traffic().mode(new LockRequest("k", key, options), random);
 		new Caller(request, random).come();
 	}
 
@@ -322,8 +348,7 @@ public final class SimulatedNode implements Timeline {
 		private Caller(LockRequest request, Random random) {
 			this.request = request;
 			this.random = random;
-			this.hold = (random.nextInt(25) == 0) ? random.nextInt(6000) * MS
-					: (random.nextInt(4) == 0) ? random.nextInt(1500) * MS : random.nextInt(15) * MS;
+			this.hold = SimulatedNode.this.workload.traffic().holdMillis(random) * MS;
 		}
 
 		private void come() {
@@ -346,7 +371,7 @@ public final class SimulatedNode implements Timeline {
 				}
 			});
 			Duration wait = this.request.options().waitTime();
-			long budget = Math.max((wait != null) ? wait.toNanos() : 0, SimulatedNetwork.TIMEOUT);
+			long budget = Math.max((wait != null) ? wait.toNanos() : 0, timeout());
 			expectOutcome(call, budget, SimulatedNode.this.time.now());
 			if (this.random.nextInt(15) == 0) {
 				after(this.random.nextInt(500) * MS, () -> call.toCompletableFuture().cancel(false));
@@ -360,7 +385,7 @@ public final class SimulatedNode implements Timeline {
 					return;
 				}
 				if (pausedUntil() > pausesAfter) {
-					expectOutcome(call, SimulatedNetwork.TIMEOUT, Long.MAX_VALUE);
+					expectOutcome(call, timeout(), Long.MAX_VALUE);
 				}
 				else {
 					SimulatedNode.this.checks.overdue("no outcome within the budget");
@@ -415,7 +440,7 @@ public final class SimulatedNode implements Timeline {
 				// The next heartbeat completes the release.
 			}
 			if (section.allClosed()) {
-				expectRelease(section, 3 * SimulatedNetwork.TIMEOUT, SimulatedNode.this.time.now());
+				expectRelease(section, 3 * timeout(), SimulatedNode.this.time.now());
 			}
 		}
 
@@ -427,7 +452,7 @@ public final class SimulatedNode implements Timeline {
 					return;
 				}
 				if (pausedUntil() > pausesAfter) {
-					expectRelease(section, SimulatedNetwork.TIMEOUT, Long.MAX_VALUE);
+					expectRelease(section, timeout(), Long.MAX_VALUE);
 				}
 				else {
 					SimulatedNode.this.checks.overdue("the release does not end");

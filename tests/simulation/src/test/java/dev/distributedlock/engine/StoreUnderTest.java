@@ -47,4 +47,18 @@ public interface StoreUnderTest {
 	/** Returns the number of records that belong to locks. */
 	int size();
 
+	/** Returns the command timeout, in nanoseconds. */
+	default long timeout() {
+		return SimulatedNetwork.TIMEOUT;
+	}
+
+	/**
+	 * Returns how much earlier or later than requested a minimum hold time may end, by
+	 * what the store's documentation says about clocks.
+	 * @param since when it began
+	 */
+	default long holdTolerance(long since) {
+		return 0;
+	}
+
 }

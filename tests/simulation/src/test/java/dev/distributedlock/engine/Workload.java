@@ -26,8 +26,14 @@ import dev.distributedlock.LockKey;
  * @param leaseMillis the leases that they choose from
  * @param maxGapMillis the longest time between two callers
  * @param sectionsPerPause how rarely the process is paused just as a section begins
+ * @param traffic which kinds of locks they ask for
  */
-public record Workload(List<LockKey> keys, List<Long> leaseMillis, int maxGapMillis, int sectionsPerPause) {
+public record Workload(List<LockKey> keys, List<Long> leaseMillis, int maxGapMillis, int sectionsPerPause,
+		Traffic traffic) {
+
+	public Workload(List<LockKey> keys, List<Long> leaseMillis, int maxGapMillis, int sectionsPerPause) {
+		this(keys, leaseMillis, maxGapMillis, sectionsPerPause, Traffic.MIXED);
+	}
 
 	/** Returns many callers with short leases. */
 	static Workload busy(List<LockKey> keys, boolean errors) {

@@ -1,0 +1,70 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.engine;
+
+import java.util.Random;
+
+import dev.distributedlock.LockRequest;
+
+/**
+ * The kinds of callers that compete for a lock. In all but the first, many short calls
+ * keep changing a lock while a few holders need renewals.
+ */
+public enum Traffic {
+
+	/** Mostly exclusive locks. */
+	MIXED,
+
+	/** Readers, and hardly any writer. */
+	READERS,
+
+	/** A semaphore that is rarely exhausted. */
+	PERMITS,
+
+	/** Exclusive locks, for which callers wait only briefly. */
+	IMPATIENT;
+
+	/** Returns how many callers a node has at a time. Eight readers form a group. */
+	int maxCallers() {
+		return (this == READERS) ? 14 : 5;
+	}
+
+	int waitMillis(Random random) {
+		return (random.nextInt(5) == 0) ? 0 : 20 + random.nextInt((this == IMPATIENT) ? 30 : 3000);
+	}
+
+	LockRequest mode(LockRequest exclusive, Random random) {
+		return switch (this) {
+			case MIXED -> switch (random.nextInt(12)) {
+				case 0 -> exclusive.fair(true);
+				case 1 -> exclusive.shared();
+				case 2 -> exclusive.permits(2);
+				default -> exclusive;
+			};
+			case READERS -> (random.nextInt(2000) == 0) ? exclusive : exclusive.shared();
+			case PERMITS -> exclusive.permits(16);
+			case IMPATIENT -> exclusive;
+		};
+	}
+
+	int holdMillis(Random random) {
+		if (this != MIXED) {
+			return random.nextInt((random.nextInt(60) == 0) ? 20_000 : 15);
+		}
+		return random.nextInt((random.nextInt(25) == 0) ? 6000 : (random.nextInt(4) == 0) ? 1500 : 15);
+	}
+
+}
