@@ -75,6 +75,11 @@ final class CommandQueues {
 		return this.lanes.containsKey(id);
 	}
 
+	synchronized boolean hasRenewalInLane(String id) {
+		Lane lane = this.lanes.get(id);
+		return lane != null && lane.waiting.containsKey(Urgency.RENEWAL);
+	}
+
 	/** Adds a command to its lane, and returns whether a worker must be requested. */
 	synchronized boolean addToLane(LockCommand<?> command) {
 		Lane lane = this.lanes.computeIfAbsent(command.id, (id) -> new Lane());

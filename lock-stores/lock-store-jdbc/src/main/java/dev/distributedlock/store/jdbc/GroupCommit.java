@@ -198,7 +198,8 @@ final class GroupCommit {
 			String first = locks.get(0).get(0).id;
 			if (this.lane != null || (locks.size() == 1 && GroupCommit.this.queues.openLane(first))) {
 				this.lane = first;
-				GroupCommit.this.lockRows.execute(connection, locks.get(0));
+				GroupCommit.this.lockRows.execute(connection, locks.get(0),
+						() -> GroupCommit.this.queues.hasRenewalInLane(first));
 				return true;
 			}
 			try {

@@ -31,6 +31,7 @@ import dev.distributedlock.store.LockStore.Exchange;
 import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.state.RecordDecision;
 import dev.distributedlock.store.state.RecordDecision.Ended;
+import dev.distributedlock.store.state.RecordHolder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -215,6 +216,12 @@ abstract sealed class LockCommand<T> {
 		Renewal(RenewCommand command) {
 			super(command.key(), Urgency.RENEWAL);
 			this.command = command;
+		}
+
+		/** Returns whether it renews the grant that its owner has, if any. */
+		boolean isFor(@Nullable RecordHolder holder) {
+			return holder != null
+					&& (this.command.token() == holder.first() || this.command.token() == LockStore.ANY_GRANT);
 		}
 
 		@Override

@@ -29,6 +29,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -38,6 +39,7 @@ import dev.distributedlock.StoredLock;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.LockStore.Exchange;
+import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.jdbc.GrantPoll.Observed;
 import dev.distributedlock.store.jdbc.LockCommand.Attempt;
 import dev.distributedlock.store.jdbc.LockCommand.Release;
@@ -63,6 +65,9 @@ import org.jspecify.annotations.Nullable;
 final class LockRows {
 
 	static final int MAX_CONFLICTS = 100;
+
+	/** After that many conflicts, renewals no longer depend on the version of the row. */
+	static final int CONFLICTS_OF_A_RENEWAL = 3;
 
 	private static final int CONFLICTS_WITHOUT_PAUSE = 2;
 
@@ -103,26 +108,37 @@ final class LockRows {
 
 	/** Executes commands for the same lock, so that each has a result afterwards. */
 	void execute(Connection connection, List<LockCommand<?>> commands) throws SQLException {
+		execute(connection, commands, () -> false);
+	}
+
+	/**
+	 * Executes commands for the same lock. Those that keep losing conflicts are left
+	 * without a result if they would delay a renewal.
+	 * @param renewalWaits whether a renewal of the lock waits for these commands
+	 */
+	void execute(Connection connection, List<LockCommand<?>> commands, BooleanSupplier renewalWaits)
+			throws SQLException {
 		LockCommand<?> only = (commands.size() == 1) ? commands.get(0) : null;
 		if (only instanceof Attempt attempt) {
-			acquire(connection, attempt);
+			acquire(connection, attempt, renewalWaits);
 		}
 		else if (only instanceof Release release) {
-			release(connection, release);
+			release(connection, release, renewalWaits);
 		}
 		else if (only instanceof ReleaseAndAttempt exchange) {
-			exchange(connection, exchange);
+			exchange(connection, exchange, renewalWaits);
 		}
 		// Shared locks are not in the columns that the statement checks.
 		else if (only instanceof Renewal renewal && this.table.renew(connection, List.of(renewal.command)).get(0)) {
 			renewal.confirm(true);
 		}
 		else {
-			decide(connection, commands, (conflicts) -> this.table.readFromPrimary(connection, commands.get(0).id));
+			decide(connection, commands, renewalWaits,
+					(conflicts) -> this.table.readFromPrimary(connection, commands.get(0).id));
 		}
 	}
 
-	private void acquire(Connection connection, Attempt attempt) throws SQLException {
+	private void acquire(Connection connection, Attempt attempt, BooleanSupplier renewalWaits) throws SQLException {
 		if (attempt.command.maxHolders() == 1 && !attempt.again && !isContended(attempt.id)) {
 			OptionalLong token = this.table.grant(connection, attempt.command, attempt.id);
 			if (token.isPresent()) {
@@ -130,7 +146,7 @@ final class LockRows {
 				return;
 			}
 		}
-		decide(connection, List.of(attempt), (conflicts) -> join(connection, attempt));
+		decide(connection, List.of(attempt), renewalWaits, (conflicts) -> join(connection, attempt));
 	}
 
 	/** Adds a waiter if a single statement can do that, and reads the row. */
@@ -146,7 +162,7 @@ final class LockRows {
 		return this.table.readFromPrimary(connection, attempt.id);
 	}
 
-	private void release(Connection connection, Release release) throws SQLException {
+	private void release(Connection connection, Release release, BooleanSupplier renewalWaits) throws SQLException {
 		if (!isContended(release.id) && this.table.release(connection, release.id, release.owner, release.token)) {
 			release.confirm(true);
 			return;
@@ -157,11 +173,12 @@ final class LockRows {
 			release.confirm(true);
 		}
 		else {
-			decide(connection, List.of(release), afterFirst(passed.reading(), connection, release.id));
+			decide(connection, List.of(release), renewalWaits, afterFirst(passed.reading(), connection, release.id));
 		}
 	}
 
-	private void exchange(Connection connection, ReleaseAndAttempt exchange) throws SQLException {
+	private void exchange(Connection connection, ReleaseAndAttempt exchange, BooleanSupplier renewalWaits)
+			throws SQLException {
 		Outcome passed = passOn(connection, exchange.id, exchange.key, exchange.previous, exchange.token,
 				exchange.next);
 		Reading reading = passed.reading();
@@ -170,7 +187,7 @@ final class LockRows {
 			exchange.confirm(new Exchange(true, new Denied(lock.holder(reading.now()), lock.lastToken())));
 		}
 		else {
-			decide(connection, List.of(exchange), afterFirst(reading, connection, exchange.id));
+			decide(connection, List.of(exchange), renewalWaits, afterFirst(reading, connection, exchange.id));
 		}
 	}
 
@@ -222,13 +239,19 @@ final class LockRows {
 		}
 	}
 
-	private void decide(Connection connection, List<LockCommand<?>> commands, Reader reader) throws SQLException {
+	private void decide(Connection connection, List<LockCommand<?>> commands, BooleanSupplier renewalWaits,
+			Reader reader) throws SQLException {
 		try (Turn turn = this.turns.at(connection, commands.get(0).id)) {
 			RowDecision decision = RowDecision.of(commands, reader.read(0), this.address);
 			if (this.turns.areExpected(decision)) {
 				decision = RowDecision.of(commands, turn.await(decision.time.now()), this.address);
 			}
 			for (int conflicts = 1; !apply(connection, decision, turn); conflicts++) {
+				// No command gets its response before this method returns.
+				if (conflicts >= CONFLICTS_OF_A_RENEWAL
+						&& (renewInPlace(connection, decision, turn) || renewalWaits.getAsBoolean())) {
+					return;
+				}
 				if (conflicts == MAX_CONFLICTS) {
 					throw tooManyConflicts();
 				}
@@ -245,6 +268,35 @@ final class LockRows {
 				decision = RowDecision.of(commands, reading, this.address);
 			}
 		}
+	}
+
+	/**
+	 * Executes the renewals of a decision with statements that cannot conflict. For an
+	 * instance that is further from the database than the others, the row of a busy lock
+	 * never stays the same between a read and a write.
+	 * @return whether a renewal has a result now
+	 */
+	private boolean renewInPlace(Connection connection, RowDecision decision, Turn turn) throws SQLException {
+		Map<String, RecordHolder> holders = new HashMap<>();
+		decision.reading.lock().holders().forEach((holder) -> holders.put(holder.owner(), holder));
+		List<Renewal> renewals = decision.commands.stream()
+			.filter(Renewal.class::isInstance)
+			.map(Renewal.class::cast)
+			.filter((renewal) -> renewal.isFor(holders.get(renewal.command.owner())))
+			.toList();
+		if (renewals.isEmpty()) {
+			return false;
+		}
+		turn.close();
+		List<RenewCommand> commands = renewals.stream().map((renewal) -> renewal.command).toList();
+		List<Boolean> renewed = (decision.reading.row().owner() != null) ? this.table.renew(connection, commands)
+				: this.table.renewInState(connection, commands, holders, decision.time.now());
+		for (int i = 0; i < renewals.size(); i++) {
+			if (renewed.get(i)) {
+				renewals.get(i).confirm(true);
+			}
+		}
+		return renewed.contains(true);
 	}
 
 	/** Writes a decision if necessary, and returns whether its commands have results. */

@@ -36,6 +36,14 @@ final class LockStatements {
 			    version = version + 1
 			where id = :id and owner = :owner and (:token = 0 or first_token = :token) and held_until > {now}""");
 
+	/** Replaces a part of one holder's line, whatever else has changed. */
+	private static final String RENEW_IN_STATE = SqlLayout.compact("""
+			update {table}
+			set state = replace(state, :before, :after),
+			    held_until = case when held_until < :until then :until else held_until end,
+			    version = version + 1
+			where id = :id and state like :pattern and {now} < :end""");
+
 	private final JdbcDialect dialect;
 
 	private final String table;
@@ -49,6 +57,8 @@ final class LockStatements {
 	final NamedSql release;
 
 	final NamedSql renew;
+
+	final NamedSql renewInState;
 
 	/** Parameter: id. */
 	final String read;
@@ -71,6 +81,7 @@ final class LockStatements {
 		this.insertFree = dialect.insertFree(table);
 		this.release = NamedSql.parse(dialect.resolve(RELEASE, table));
 		this.renew = NamedSql.parse(dialect.resolve(RENEW, table));
+		this.renewInState = NamedSql.parse(dialect.resolve(RENEW_IN_STATE, table));
 		this.read = "select " + COLUMNS + "," + now + " from " + table + " where id=?";
 		this.readFromPrimary = dialect.resolve(dialect.fromPrimary(this.read), table);
 		this.write = "update " + table

@@ -28,6 +28,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 
 import dev.distributedlock.LockKey;
@@ -36,6 +37,7 @@ import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.jdbc.NamedSql.Parameters;
 import dev.distributedlock.store.state.LockRecord;
+import dev.distributedlock.store.state.RecordHolder;
 import dev.distributedlock.store.state.WaiterLiveness;
 import org.jspecify.annotations.Nullable;
 
@@ -205,10 +207,37 @@ final class LockTable {
 	 * Renews exclusive grants, and returns for each whether it was renewed.
 	 */
 	List<Boolean> renew(Connection connection, List<RenewCommand> commands) throws SQLException {
+		return updateEach(connection, this.statements.renew, commands, this::bindRenewal);
+	}
+
+	/**
+	 * Renews leases of a shared lock, each provided that it is unchanged since a reading.
+	 * @param holders the holders in that reading, by their owners
+	 * @param now the time of that reading
+	 * @return for each command, whether it is known to have renewed the lease
+	 */
+	List<Boolean> renewInState(Connection connection, List<RenewCommand> commands, Map<String, RecordHolder> holders,
+			long now) throws SQLException {
+		return updateEach(connection, this.statements.renewInState, commands, (statement, command) -> {
+			RecordHolder holder = Objects.requireNonNull(holders.get(command.owner()));
+			long until = Math.max(holder.until(), now + RowCodec.micros(command.lease()));
+			String before = RowCodec.grantFields(holder, holder.until());
+			this.statements.renewInState.parameters(statement)
+				.set("id", NameCodec.id(command.key()))
+				.set("before", before)
+				.set("pattern", '%' + before + '%')
+				.set("after", RowCodec.grantFields(holder, until))
+				.set("end", holder.until())
+				.set("until", until);
+		});
+	}
+
+	private List<Boolean> updateEach(Connection connection, NamedSql sql, List<RenewCommand> commands, Binder binder)
+			throws SQLException {
 		int[] counts;
-		try (PreparedStatement statement = limited(connection.prepareStatement(this.statements.renew.text()))) {
+		try (PreparedStatement statement = limited(connection.prepareStatement(sql.text()))) {
 			for (RenewCommand command : commands) {
-				bindRenewal(statement, command);
+				binder.bind(statement, command);
 				if (commands.size() > 1) {
 					statement.addBatch();
 				}
@@ -449,6 +478,13 @@ final class LockTable {
 	 * @param text the payload, in ASCII
 	 */
 	record Message(String channel, String text) {
+	}
+
+	@FunctionalInterface
+	private interface Binder {
+
+		void bind(PreparedStatement statement, RenewCommand command) throws SQLException;
+
 	}
 
 }

@@ -113,6 +113,15 @@ final class RowCodec {
 		return state.toString();
 	}
 
+	/**
+	 * Returns the part of a holder's line that identifies its grant and ends with its
+	 * lease. It has only digits and separators, and occurs in no other line.
+	 */
+	static String grantFields(RecordHolder holder, long until) {
+		return SEPARATOR + holder.first() + SEPARATOR + holder.last() + SEPARATOR + holder.since() + SEPARATOR + until
+				+ SEPARATOR;
+	}
+
 	/** Returns the line of a waiter up to its last field, the time of its attempt. */
 	static String lineWithoutTime(RecordWaiter waiter) {
 		return fields(WAITER, waiter.owner(), waiter.instance(), waiter.address(), waiter.lease(), waiter.tokens(),

@@ -16,11 +16,20 @@
 package dev.distributedlock.store.jdbc;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockRequest;
 import dev.distributedlock.StoredLock;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.tck.AdministrationContract;
 import dev.distributedlock.store.tck.HolderLookupContract;
 import dev.distributedlock.store.tck.LockStoreContract;
@@ -30,6 +39,8 @@ import dev.distributedlock.store.tck.StoreProbeContract;
 import dev.distributedlock.store.tck.StoreView;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -108,6 +119,85 @@ abstract class JdbcLockStoreContract extends LockStoreContract implements Shared
 		acquire(key, "owner", LONG);
 		acquire(LockKey.of("50% [aXb]!", "grö\u0085ße 😀€", 1), "owner", LONG);
 		assertThat(await(this.second.list(within, 10))).extracting(StoredLock::key).containsExactly(key);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 3, LockRequest.SHARED })
+	void holderThatLosesEveryConflictStillRenews(int maxHolders) {
+		LockKey key = LockKey.of("busy", maxHolders);
+		long token = ((AcquireResult.Acquired) await(this.first.acquire(attempt(key, "far", maxHolders)))).token();
+		try (JdbcLockStore far = distantInstance(() -> {
+		})) {
+			List<CompletionStage<Boolean>> renewals = far
+				.renewAll(List.of(new RenewCommand(key, "far", token, Duration.ofHours(2)),
+						new RenewCommand(key, "far", token, Duration.ofHours(1))));
+			assertThat(renewals).allSatisfy((renewal) -> assertThat(await(renewal)).isTrue());
+		}
+		LockHolder holder = await(this.second.holder(key)).orElseThrow();
+		assertThat(holder.token()).isEqualTo(token);
+		assertThat(holder.remaining()).isBetween(Duration.ofMinutes(110), Duration.ofHours(2));
+	}
+
+	@Test
+	void renewalDoesNotWaitForAnAttemptThatKeepsLosingConflicts() {
+		LockKey key = LockKey.of("busy", 1);
+		long token = ((AcquireResult.Acquired) await(this.first.acquire(attempt(key, "far", 3)))).token();
+		AtomicInteger conflicts = new AtomicInteger();
+		CompletableFuture<JdbcLockStore> started = new CompletableFuture<>();
+		CompletableFuture<Integer> conflictsUntilRenewed = new CompletableFuture<>();
+		try (JdbcLockStore far = distantInstance(() -> {
+			if (conflicts.incrementAndGet() == 1) {
+				started.join()
+					.renew(key, "far", token, Duration.ofHours(1))
+					.thenAccept((renewed) -> conflictsUntilRenewed.complete(renewed ? conflicts.get() : -1));
+			}
+		})) {
+			started.complete(far);
+			far.acquire(attempt(key, "starved", 3));
+			assertThat(await(conflictsUntilRenewed)).isBetween(1, LockRows.MAX_CONFLICTS - 1);
+		}
+	}
+
+	@Test
+	void renewalThatLosesEveryConflictDoesNotRestoreAReleasedLock() {
+		LockKey key = LockKey.of("busy", 1);
+		await(this.first.acquire(attempt(key, "near", 3)));
+		long token = ((AcquireResult.Acquired) await(this.first.acquire(attempt(key, "far", 3)))).token();
+		AtomicInteger conflicts = new AtomicInteger();
+		String inPlace = this.first.table().statements().renewInState.text();
+		try (JdbcLockStore far = new JdbcLockStore(new ObservedDataSource(this.dataSource, (sql) -> {
+			if (sql.equals(inPlace)) {
+				await(this.first.release(key, "far", token));
+			}
+			else if (isConditionalWrite(sql) && conflicts.incrementAndGet() <= LockRows.CONFLICTS_OF_A_RENEWAL) {
+				changeAllRows();
+			}
+		}), options().build())) {
+			assertThat(await(far.renew(key, "far", token, Duration.ofHours(1)))).isFalse();
+		}
+	}
+
+	/** Returns an instance for which the row changes between each read and write. */
+	private JdbcLockStore distantInstance(Runnable onConflict) {
+		return new JdbcLockStore(new ObservedDataSource(this.dataSource, (sql) -> {
+			if (isConditionalWrite(sql)) {
+				changeAllRows();
+				onConflict.run();
+			}
+		}), options().build());
+	}
+
+	private boolean isConditionalWrite(String sql) {
+		return sql.contains(this.first.table().statements().write);
+	}
+
+	private void changeAllRows() {
+		Database.execute(this.dataSource, "update " + this.table + " set version=version+1");
+	}
+
+	private static AcquireCommand attempt(LockKey key, String owner, int maxHolders) {
+		return new AcquireCommand(key, owner, "shop", Duration.ofMinutes(1),
+				/* waiting= */ false, 1, maxHolders);
 	}
 
 	@Override
