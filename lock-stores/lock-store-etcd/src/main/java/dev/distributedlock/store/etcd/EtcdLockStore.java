@@ -27,8 +27,8 @@ import io.etcd.jetcd.Client;
  * for its guarantees and limitations.
  * <p>
  * Every command has a timeout, regardless of the client's retry configuration.
- * {@linkplain #close() Closing} the store ends its session, and with it all locks of this
- * instance, but does not close the client. Thread-safe.
+ * {@linkplain #close() Closing} the store does not close the client. Locks that were not
+ * released remain held until their leases expire. Thread-safe.
  */
 public final class EtcdLockStore extends RecordLockStore {
 
