@@ -47,14 +47,16 @@ import dev.distributedlock.engine.AdmissionControl.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The engine or the Redis store with changed sources, together with the simulator that
- * runs it. New copies of the classes in their packages are loaded.
+ * The engine or a store with changed sources, together with the simulator that runs it.
+ * New copies of the classes in their packages are loaded.
  */
 public final class ChangedEngine extends ClassLoader {
 
 	private static final String ENGINE = "dev/distributedlock/engine/";
 
 	private static final String REDIS = "dev/distributedlock/store/redis/";
+
+	private static final String STORES = "dev/distributedlock/store/";
 
 	/** The changed classes and scripts, by their resource names. */
 	private final Map<String, byte[]> changed;
@@ -84,6 +86,16 @@ public final class ChangedEngine extends ClassLoader {
 		}
 		String code = readCode(sources.resolve("java/" + REDIS + file));
 		return new ChangedEngine(compile(Map.of(file.replace(".java", ""), replaceOnce(code, original, replacement))));
+	}
+
+	/**
+	 * Does the same for the record store or the log store.
+	 * @param file the path of a source, such as {@code log/LogTime.java}
+	 */
+	public static ChangedEngine ofSupport(String file, String original, String replacement) throws IOException {
+		Path source = Path.of("../../lock-stores/lock-store-support/src/main/java", STORES, file);
+		String type = source.getFileName().toString().replace(".java", "");
+		return new ChangedEngine(compile(Map.of(type, replaceOnce(readCode(source), original, replacement))));
 	}
 
 	/** Line breaks and indentation do not matter. */
@@ -130,7 +142,8 @@ public final class ChangedEngine extends ClassLoader {
 
 	@Override
 	protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-		if (Stream.of(ENGINE, REDIS).noneMatch(name.replace('.', '/')::startsWith)) {
+		if (Stream.of(ENGINE, REDIS, STORES + "record/", STORES + "log/")
+			.noneMatch(name.replace('.', '/')::startsWith)) {
 			return super.loadClass(name, resolve);
 		}
 		synchronized (getClassLoadingLock(name)) {

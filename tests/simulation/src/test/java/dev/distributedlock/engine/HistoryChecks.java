@@ -204,7 +204,8 @@ public final class HistoryChecks {
 		// A renewed lease survives about two thirds of its length. A fixed one starts
 		// with at
 		// least nine tenths, unless a fault has delayed the start.
-		long promised = section.isRenewed() ? lease * 6 / 10 : lease * 89 / 100;
+		long promised = section.isRenewed() ? lease * 6 / 10 - this.store.delayOfRenewal(lease)
+				: lease * 89 / 100 - this.store.delayByOthers(node);
 		long used = section.isRenewed() ? node.disturbances.spanWithin(lostAt - lease, lostAt)
 				: node.disturbances.spanWithin(lostAt - lease, section.since()) + lostAt - section.since();
 		if (used < promised - 3 * node.roundTrip()) {
@@ -248,11 +249,11 @@ public final class HistoryChecks {
 	}
 
 	void lost(SimulatedNode node, LockLostEvent event) {
-		boolean renewed = this.open.stream()
-			.anyMatch((section) -> section.node() == node && section.section().token == event.token()
-					&& section.section().renewer.renewed);
-		if (renewed && isCalm(this.time.now())) {
-			overdue("lost for no reason: " + event);
+		for (OpenSection section : this.open) {
+			if (section.node() == node && section.section().token == event.token() && section.section().renewer.renewed
+					&& isCalm(this.time.now())) {
+				overdue("lost for no reason: " + event.reason() + ", " + section);
+			}
 		}
 	}
 

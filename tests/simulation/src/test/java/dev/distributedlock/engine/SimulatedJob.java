@@ -129,7 +129,7 @@ final class SimulatedJob {
 					skipped();
 				}
 				else {
-					failed();
+					failed(failure);
 				}
 			});
 		}
@@ -160,9 +160,10 @@ final class SimulatedJob {
 			end(/* mayHaveClaimed= */ wasDisturbed(now()));
 		}
 
-		private void failed() {
-			if (SimulatedJob.this.checks.isCalm(this.startedAt)) {
-				violation("a job fails for no reason");
+		private void failed(Throwable failure) {
+			if (SimulatedJob.this.checks.isCalm(this.startedAt)
+					&& SimulatedJob.this.store.delayByOthers(this.node) == 0) {
+				violation("a job fails for no reason: " + failure);
 			}
 			end(/* mayHaveClaimed= */ true);
 		}

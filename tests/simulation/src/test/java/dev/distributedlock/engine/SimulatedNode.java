@@ -300,7 +300,9 @@ public final class SimulatedNode implements Timeline {
 	/** Starts new callers repeatedly. */
 	public void work() {
 		if (this.checks.load() && !this.draining) {
-			this.time.after(this, (1 + this.time.random.nextInt(this.workload.maxGapMillis())) * MS, this::work);
+			int gap = this.workload.traffic()
+				.gapMillis(this.workload.maxGapMillis(), this.time.now(), this.time.random);
+			this.time.after(this, gap * MS, this::work);
 			if (this.callers < this.workload.traffic().maxCallers()) {
 				call(this.time.random);
 			}
@@ -348,7 +350,7 @@ public final class SimulatedNode implements Timeline {
 		private Caller(LockRequest request, Random random) {
 			this.request = request;
 			this.random = random;
-			this.hold = SimulatedNode.this.workload.traffic().holdMillis(random) * MS;
+			this.hold = SimulatedNode.this.workload.traffic().holdMillis(this.joinedAt, random) * MS;
 		}
 
 		private void come() {

@@ -20,6 +20,14 @@ package dev.distributedlock.engine;
  */
 public interface SimulatedServers extends StoreUnderTest {
 
+	/**
+	 * Returns the shortest lease that the store's documentation allows for an instance at
+	 * a distance, in nanoseconds.
+	 */
+	default long shortestLease(long distance) {
+		return 0;
+	}
+
 	/** Causes a short fault of their own kind, such as a change of the leader. */
 	void disturb();
 

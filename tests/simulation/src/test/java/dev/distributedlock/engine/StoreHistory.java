@@ -83,7 +83,7 @@ public final class StoreHistory {
 			.mapToObj((i) -> LockKey.of("k", i))
 			.toList();
 		int sectionsPerPause = !this.faults ? Integer.MAX_VALUE : (traffic == Traffic.MIXED) ? 100 : 2_000;
-		this.workload = new Workload(keys, LEASE_MILLIS, oneIn(2) ? 40 : 150, sectionsPerPause, traffic);
+		this.workload = new Workload(keys, LEASE_MILLIS, oneIn(3) ? 150 : 40, sectionsPerPause, traffic);
 		this.job = new SimulatedJob(this.time, this.servers, this.checks, this.nodes);
 	}
 
@@ -140,8 +140,13 @@ public final class StoreHistory {
 	}
 
 	private void start() {
-		SimulatedNode node = new SimulatedNode(this.time, this.servers, this.checks, this.started++, this.workload);
-		node.distance(oneIn(2) ? 0 : oneIn(3) ? MAX_DISTANCE : this.random.nextLong(MAX_DISTANCE));
+		long distance = oneIn(2) ? 0 : oneIn(3) ? MAX_DISTANCE : this.random.nextLong(MAX_DISTANCE);
+		List<Long> leases = LEASE_MILLIS.stream()
+			.filter((lease) -> lease * MS >= this.servers.shortestLease(distance))
+			.toList();
+		SimulatedNode node = new SimulatedNode(this.time, this.servers, this.checks, this.started++,
+				this.workload.withLeases(leases));
+		node.distance(distance);
 		this.nodes.add(node);
 		this.time.after(node, this.random.nextInt(20) * MS, node::work);
 	}

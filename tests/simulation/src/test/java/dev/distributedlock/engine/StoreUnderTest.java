@@ -47,6 +47,20 @@ public interface StoreUnderTest {
 	/** Returns the number of records that belong to locks. */
 	int size();
 
+	/**
+	 * Returns how long the calls of other nodes may delay the response to an attempt. A
+	 * fixed lease is shorter by that time, and a node with delayed attempts may be
+	 * overloaded.
+	 */
+	default long delayByOthers(SimulatedNode node) {
+		return 0;
+	}
+
+	/** Returns how long a renewal may wait for the overdue ones of other nodes. */
+	default long delayOfRenewal(long lease) {
+		return 0;
+	}
+
 	/** Returns the command timeout, in nanoseconds. */
 	default long timeout() {
 		return SimulatedNetwork.TIMEOUT;

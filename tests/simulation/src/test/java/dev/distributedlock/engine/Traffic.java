@@ -21,7 +21,8 @@ import dev.distributedlock.LockRequest;
 
 /**
  * The kinds of callers that compete for a lock. In all but the first, many short calls
- * keep changing a lock while a few holders need renewals.
+ * keep changing a lock while a few holders need renewals. Those arrive during a lull, in
+ * which even a distant node can acquire the lock.
  */
 public enum Traffic {
 
@@ -39,7 +40,15 @@ public enum Traffic {
 
 	/** Returns how many callers a node has at a time. Eight readers form a group. */
 	int maxCallers() {
-		return (this == READERS) ? 14 : 5;
+		return (this == READERS) ? 24 : (this == PERMITS) ? 12 : 5;
+	}
+
+	private boolean isLull(long now) {
+		return this != MIXED && now / VirtualTime.MS % 12_000 < 1_500;
+	}
+
+	int gapMillis(int usualMax, long now, Random random) {
+		return 1 + random.nextInt(isLull(now) ? 500 : usualMax);
 	}
 
 	int waitMillis(Random random) {
@@ -55,14 +64,14 @@ public enum Traffic {
 				default -> exclusive;
 			};
 			case READERS -> (random.nextInt(2000) == 0) ? exclusive : exclusive.shared();
-			case PERMITS -> exclusive.permits(16);
+			case PERMITS -> exclusive.permits(40);
 			case IMPATIENT -> exclusive;
 		};
 	}
 
-	int holdMillis(Random random) {
+	int holdMillis(long now, Random random) {
 		if (this != MIXED) {
-			return random.nextInt((random.nextInt(60) == 0) ? 20_000 : 15);
+			return random.nextInt((isLull(now) && (this == READERS || random.nextBoolean())) ? 25_000 : 15);
 		}
 		return random.nextInt((random.nextInt(25) == 0) ? 6000 : (random.nextInt(4) == 0) ? 1500 : 15);
 	}

@@ -35,6 +35,10 @@ public record Workload(List<LockKey> keys, List<Long> leaseMillis, int maxGapMil
 		this(keys, leaseMillis, maxGapMillis, sectionsPerPause, Traffic.MIXED);
 	}
 
+	Workload withLeases(List<Long> millis) {
+		return new Workload(this.keys, millis, this.maxGapMillis, this.sectionsPerPause, this.traffic);
+	}
+
 	/** Returns many callers with short leases. */
 	static Workload busy(List<LockKey> keys, boolean errors) {
 		return new Workload(keys, List.of(150L, 400L, 2000L, errors ? 20_000L : 6000L), 40, 60);

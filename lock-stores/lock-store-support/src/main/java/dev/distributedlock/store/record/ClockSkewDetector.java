@@ -55,9 +55,9 @@ final class ClockSkewDetector {
 		this.id = "/" + HexFormat.of().toHexDigits(random.nextInt());
 	}
 
-	/** Returns a unique stamp that begins with the wall clock. */
-	String stamp(Now now) {
-		return now.wall() + this.id + Long.toHexString(this.random.nextLong());
+	/** Returns a unique stamp that begins with a time of the wall clock. */
+	String stamp(long wall) {
+		return wall + this.id + Long.toHexString(this.random.nextLong());
 	}
 
 	/**

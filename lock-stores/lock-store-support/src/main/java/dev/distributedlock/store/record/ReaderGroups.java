@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 import dev.distributedlock.LockRequest;
@@ -47,6 +48,8 @@ final class ReaderGroups {
 	 *
 	 * The lease of a group ends with the last lease of a member. If the members of a group were
 	 * forgotten, they would be reported as lost, and the group would expire like a dead holder.
+	 * Members with a much shorter lease form another group: other instances could not see that
+	 * their renewals are overdue.
 	 */
 
 	/**
@@ -142,12 +145,23 @@ final class ReaderGroups {
 		if (members.size() < MIN_MEMBERS) {
 			return holders;
 		}
-		long until = members.stream().mapToLong(RecordHolder::until).max().orElseThrow();
+		while (!members.isEmpty()) {
+			long until = members.stream().mapToLong(RecordHolder::until).max().orElseThrow();
+			Predicate<RecordHolder> similar = (member) -> until - member.until() <= Math.max(0, until - now) / 3;
+			result.addAll(group(members.stream().filter(similar).toList(), now, until));
+			members.removeIf(similar);
+		}
+		return result;
+	}
+
+	private List<RecordHolder> group(List<RecordHolder> members, long now, long until) {
+		if (members.size() < MIN_MEMBERS) {
+			return members;
+		}
 		Group group = new Group(members, List.of(), now, until);
 		RecordHolder oldest = members.get(0);
-		result.add(new RecordHolder(add(group), oldest.instance(), this.address, oldest.first(), group.lastToken(),
+		return List.of(new RecordHolder(add(group), oldest.instance(), this.address, oldest.first(), group.lastToken(),
 				oldest.since(), until, LockRequest.SHARED, members.size()));
-		return result;
 	}
 
 	private List<RecordWaiter> collapseWaiters(List<RecordWaiter> readers, long now) {

@@ -60,6 +60,8 @@ final class RecordCalls implements Executor {
 
 	private final ClockSkewDetector skewDetector;
 
+	private final RenewalWindows windows;
+
 	/**
 	 * Creates an instance.
 	 * @param store the store
@@ -75,6 +77,7 @@ final class RecordCalls implements Executor {
 		this.wall = wall;
 		this.random = random;
 		this.skewDetector = new ClockSkewDetector(random);
+		this.windows = new RenewalWindows(TimeUnit.MICROSECONDS.convert(timeout));
 	}
 
 	RecordStore store() {
@@ -95,6 +98,10 @@ final class RecordCalls implements Executor {
 
 	ClockSkewDetector skewDetector() {
 		return this.skewDetector;
+	}
+
+	RenewalWindows windows() {
+		return this.windows;
 	}
 
 	@Override

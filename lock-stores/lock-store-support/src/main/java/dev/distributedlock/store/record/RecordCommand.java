@@ -15,9 +15,11 @@
  */
 package dev.distributedlock.store.record;
 
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
 import dev.distributedlock.store.state.LockRecord;
@@ -37,15 +39,27 @@ final class RecordCommand<T> {
 	/** The owner whose lease it sets, empty for none. */
 	final String owner;
 
+	/** The lease that it requests, in microseconds; centuries for none. */
+	final long lease;
+
+	/** When its {@link RecordWriter} received it, in microseconds. */
+	long arrivedAt;
+
 	private final BiFunction<LockRecord, RecordTime, T> decision;
 
 	private final CompletableFuture<Decided<T>> response = new CompletableFuture<>();
 
 	private @Nullable T result;
 
+	/** Creates a command that does not extend a lease. */
 	RecordCommand(Kind kind, String owner, BiFunction<LockRecord, RecordTime, T> decision) {
+		this(kind, owner, Duration.ofNanos(Long.MAX_VALUE), decision);
+	}
+
+	RecordCommand(Kind kind, String owner, Duration lease, BiFunction<LockRecord, RecordTime, T> decision) {
 		this.kind = kind;
 		this.owner = owner;
+		this.lease = TimeUnit.MICROSECONDS.convert(lease);
 		this.decision = decision;
 	}
 

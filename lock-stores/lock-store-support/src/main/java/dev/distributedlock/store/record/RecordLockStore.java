@@ -136,7 +136,7 @@ public class RecordLockStore implements LockStore {
 
 	@Override
 	public final CompletionStage<AcquireResult> acquire(AcquireCommand attempt) {
-		RecordCommand<RecordDecision> command = new RecordCommand<>(Kind.ATTEMPT, attempt.owner(),
+		RecordCommand<RecordDecision> command = new RecordCommand<>(Kind.ATTEMPT, attempt.owner(), attempt.lease(),
 				(lock, time) -> lock.acquire(this.tokens.fit(attempt), this.address, time));
 		return this.locks.use(attempt.key(),
 				(lock) -> lock.send(command, attempt).thenApply((decided) -> lock.respond(attempt, decided)));
@@ -144,7 +144,7 @@ public class RecordLockStore implements LockStore {
 
 	@Override
 	public final CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
-		RecordCommand<RecordDecision> command = new RecordCommand<>(Kind.URGENT, next.owner(),
+		RecordCommand<RecordDecision> command = new RecordCommand<>(Kind.URGENT, next.owner(), next.lease(),
 				(lock, time) -> lock.exchange(previous, token, this.tokens.fit(next), this.address, time));
 		return this.locks.use(next.key(), (lock) -> lock.send(command, next)
 			.thenApply((decided) -> new Exchange(decided.result().released(), lock.respond(next, decided))));
@@ -160,7 +160,7 @@ public class RecordLockStore implements LockStore {
 		List<Map.Entry<LockKey, RecordCommand<?>>> commands = new ArrayList<>(renewals.size());
 		List<CompletionStage<Boolean>> responses = new ArrayList<>(renewals.size());
 		for (RenewCommand renewal : renewals) {
-			RecordCommand<Boolean> command = new RecordCommand<>(Kind.RENEWAL, renewal.owner(),
+			RecordCommand<Boolean> command = new RecordCommand<>(Kind.RENEWAL, renewal.owner(), renewal.lease(),
 					(lock, time) -> lock.renew(renewal.owner(), renewal.token(), renewal.lease(), time));
 			commands.add(Map.entry(renewal.key(), command));
 			responses.add(command.response().thenApply(Decided::result));

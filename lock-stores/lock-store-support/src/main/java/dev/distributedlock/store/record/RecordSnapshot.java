@@ -16,6 +16,7 @@
 package dev.distributedlock.store.record;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -73,6 +74,9 @@ final class RecordSnapshot {
 
 	/** How long a lease that ended long ago is observed before its record is removed. */
 	private static final long MIN_OBSERVATION = TimeUnit.MINUTES.toMicros(10);
+
+	/** An older stamp could be mistaken for clock skew. */
+	private static final long MAX_DELAY = TimeUnit.SECONDS.toMicros(10);
 
 	/** The stamp suffix for a lease that only serves a minimum hold time. */
 	private static final String UNUSED = "/unused";
@@ -221,6 +225,22 @@ final class RecordSnapshot {
 		return silent;
 	}
 
+	/** Returns whether a holder of another instance is in one of its renewal windows. */
+	boolean awaitsRenewal(String ownAddress, RenewalWindows windows, long now) {
+		for (RecordHolder holder : this.holders) {
+			Stamp stamp = stamp(holder.owner());
+			long lease = holder.until() - stamp.at();
+			long observed = now - stamp.seenAt();
+			// Instances agree on a window if they have seen the stamp at once, or else if
+			// their wall clocks agree.
+			if (!holder.address().equals(ownAddress) && !stamp.text().endsWith(UNUSED)
+					&& (windows.contain(observed, lease) || windows.contain(observed + stamp.age(), lease))) {
+				return true;
+			}
+		}
+		return false;
+	}
+
 	boolean hasOpenRoom() {
 		return this.openRoom;
 	}
@@ -341,19 +361,21 @@ final class RecordSnapshot {
 	 * @param openRoom whether the waiting room is open afterwards
 	 * @param confirmed the owners whose leases the write sets, and by which command
 	 */
-	String write(LockRecord lock, boolean openRoom, Map<String, Kind> confirmed, Now now,
+	String write(LockRecord lock, boolean openRoom, Map<String, RecordCommand<?>> confirmed, Now now,
 			ClockSkewDetector skewDetector) {
-		Stamp fresh = new Stamp(skewDetector.stamp(now), now.micros(), now.micros(), 0, 0);
+		Stamp fresh = new Stamp(skewDetector.stamp(now.wall() - delay(confirmed.values(), now)), now.micros(),
+				now.micros(), 0, 0);
 		Set<Record> unchanged = new HashSet<>(this.holders);
 		// New stamps for silent waiters are only valid for as long as the lock is quiet.
 		unchanged.addAll(isQuiet(now.micros()) ? this.waiters : waiters(now.micros()));
 		StringJoiner text = new StringJoiner("\n")
 			.add(FORMAT + ' ' + lock.lastToken() + (openRoom ? ' ' + OPEN_ROOM : ""));
 		for (RecordHolder holder : lock.holders()) {
-			Kind command = confirmed.get(holder.owner());
+			RecordCommand<?> command = confirmed.get(holder.owner());
 			Stamp stamp = (command == null && unchanged.contains(holder)) ? stamp(holder.owner()) : fresh;
-			String mark = (command == Kind.SHORTENING) ? UNUSED : "";
-			text.add(line("holder", StoredNames.escape(holder.owner()), stamp.text() + mark,
+			String stampText = (command != null && command.kind == Kind.SHORTENING)
+					? skewDetector.stamp(now.wall()) + UNUSED : stamp.text();
+			text.add(line("holder", StoredNames.escape(holder.owner()), stampText,
 					StoredNames.escape(holder.instance()), holder.address(), holder.maxHolders(), holder.first(),
 					holder.last(), stamp.at() - holder.since(), holder.until() - stamp.at()) + count(holder.count()));
 		}
@@ -364,6 +386,20 @@ final class RecordSnapshot {
 					waiter.lease()) + count(waiter.count()));
 		}
 		return text.toString();
+	}
+
+	/**
+	 * Returns how long conflicts have delayed the attempts that a write grants. Their
+	 * holders count that time toward their leases, so their renewals are due earlier.
+	 */
+	private static long delay(Collection<RecordCommand<?>> confirmed, Now now) {
+		long delay = 0;
+		for (RecordCommand<?> command : confirmed) {
+			if (command.kind == Kind.ATTEMPT || command.kind == Kind.URGENT) {
+				delay = Math.max(delay, now.micros() - command.arrivedAt);
+			}
+		}
+		return Math.min(delay, MAX_DELAY);
 	}
 
 	private Stamp stamp(String owner) {

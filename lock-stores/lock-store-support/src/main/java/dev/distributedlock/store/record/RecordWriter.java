@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -52,9 +53,14 @@ final class RecordWriter {
 	 * A command that changes nothing is answered only after the store has returned the record.
 	 * A lease is confirmed only by a write, even if it seems long enough: other instances
 	 * may have seen its stamp earlier, and would end it earlier.
+	 *
+	 * While the renewal of another instance is overdue, a round reads instead of writing (see
+	 * RenewalWindows).
 	 */
 
 	private final LockKey key;
+
+	private final String address;
 
 	private final RecordCalls calls;
 
@@ -101,6 +107,7 @@ final class RecordWriter {
 	RecordWriter(LockKey key, String address, RecordCalls calls, WriteQueues queues, RecordTokens tokens,
 			WriteBackoff backoff, Consumer<LockRecord> listener) {
 		this.key = key;
+		this.address = address;
 		this.calls = calls;
 		this.queues = queues;
 		this.tokens = tokens;
@@ -187,6 +194,7 @@ final class RecordWriter {
 
 	/** Sends a command, after the request that is in flight for this lock. */
 	void send(RecordCommand<?> command) {
+		command.arrivedAt = TimeUnit.NANOSECONDS.toMicros(this.calls.timeline().nanos());
 		this.arrived.add(command);
 		if (this.round == null) {
 			new Round().begin();
@@ -203,7 +211,7 @@ final class RecordWriter {
 
 		private long startedAt = nanos();
 
-		/** Withdraws the last write from its queue, and returns whether it was there. */
+		/** Withdraws a write that has not been sent yet, and returns whether it could. */
 		private BooleanSupplier withdrawal = () -> false;
 
 		/** What the write of the last decision does in the waiting room. */
@@ -212,6 +220,11 @@ final class RecordWriter {
 		private int rejections;
 
 		private long sentAt = nanos();
+
+		/** How long it has waited for the renewals of other instances, in µs. */
+		private long yielded;
+
+		private @Nullable Long yieldingSince;
 
 		private Round() {
 			RecordWriter.this.round = this;
@@ -226,8 +239,9 @@ final class RecordWriter {
 		}
 
 		/**
-		 * Lets new commands join a write that still waits for its batch. The retries of a
-		 * renewal then cost no further writes, and a release does not wait for renewals.
+		 * Lets new commands join a write that still waits for its batch or turn. The
+		 * retries of a renewal then cost no further writes, and a release does not wait
+		 * for renewals.
 		 */
 		void restartIfQueued() {
 			if (this.withdrawal.getAsBoolean()) {
@@ -243,11 +257,11 @@ final class RecordWriter {
 			LockRecord lock = RecordWriter.this.tickets
 				.extend(RecordWriter.this.readers.expand(seen.lock(now.micros())), seen, now.micros());
 			RecordTime time = new RecordTime(now.micros(), RecordWriter.this.tokens.least(seen.stored(), lock));
-			Map<String, Kind> confirmed = new HashMap<>();
+			Map<String, RecordCommand<?>> confirmed = new HashMap<>();
 			for (RecordCommand<?> command : this.commands) {
 				command.decide(lock, time);
 				if (lock.isHeldBy(command.owner)) {
-					confirmed.put(command.owner, command.kind);
+					confirmed.put(command.owner, command);
 				}
 			}
 			boolean free = lock.isFree(now.micros());
@@ -267,7 +281,7 @@ final class RecordWriter {
 		/** Sends the commands, unless other instances should have a turn first. */
 		void begin() {
 			long pause = RecordWriter.this.backoff.pauseBeforeRound(nanos());
-			if (pause > 0 && !(RecordWriter.this.seen.isUncontended() && hasOnly(Kind.RENEWAL))) {
+			if (pause > 0 && !(RecordWriter.this.seen.isUncontended() && hasOnly(Kind.RENEWAL)) && !hasLateRenewal()) {
 				RecordWriter.this.calls.timeline().after(pause, this::send);
 			}
 			else {
@@ -288,18 +302,66 @@ final class RecordWriter {
 
 		/** Sends the next request for the commands that have joined. */
 		private void proceed() {
+			if (this.yieldingSince != null) {
+				this.yielded += micros() - this.yieldingSince;
+				this.yieldingSince = null;
+			}
 			Swap swap = decide();
 			Visit visit = RecordWriter.this.tickets.visit(RecordWriter.this.seen, swap != null, micros());
 			if (visit != null) {
 				visit(visit);
 			}
-			else if (swap != null) {
+			else if (swap == null) {
+				read();
+			}
+			else if (yieldsToARenewal()) {
+				readLater();
+			}
+			else {
 				RecordWriter.this.tickets.sending(this.change);
 				await(write(swap), this::onResponse);
 			}
-			else {
-				read();
-			}
+		}
+
+		private boolean yieldsToARenewal() {
+			return RecordWriter.this.seen.awaitsRenewal(RecordWriter.this.address, RecordWriter.this.calls.windows(),
+					micros()) && patience() > 0;
+		}
+
+		/**
+		 * Waits for the next poll, or for a new command. Reads at once if the record is
+		 * only remembered from earlier calls.
+		 */
+		private void readLater() {
+			RecordCalls calls = RecordWriter.this.calls;
+			long untilPoll = RecordWriter.this.seen.readAt() + calls.windows().pollInterval() - micros();
+			AtomicBoolean waiting = new AtomicBoolean(true);
+			this.yieldingSince = micros();
+			this.withdrawal = () -> waiting.getAndSet(false);
+			calls.timeline().after(TimeUnit.MICROSECONDS.toNanos(Math.min(untilPoll, patience())), () -> {
+				if (waiting.getAndSet(false)) {
+					read();
+				}
+			});
+		}
+
+		/** Returns how much longer all commands can let other instances go first. */
+		private long patience() {
+			return this.commands.stream().mapToLong(this::patience).min().orElse(0);
+		}
+
+		/**
+		 * Time lost to conflicts counts only for a renewal. Otherwise, the attempts of
+		 * other distant instances would take up the window.
+		 */
+		private long patience(RecordCommand<?> command) {
+			long waited = micros() - command.arrivedAt;
+			return RecordWriter.this.calls.windows().maxWait(command.lease)
+					- ((command.kind == Kind.RENEWAL) ? waited : Math.min(waited, this.yielded));
+		}
+
+		private boolean hasLateRenewal() {
+			return this.commands.stream().anyMatch((command) -> command.kind == Kind.RENEWAL && patience(command) <= 0);
 		}
 
 		private CompletionStage<Outcome> write(Swap swap) {
@@ -406,8 +468,23 @@ final class RecordWriter {
 
 		private void requireTime() {
 			if (nanos() - this.startedAt > RecordWriter.this.calls.timeout().toNanos()) {
+				if (this.rejections >= WriteBackoff.EAGER_WRITES) {
+					passOnRenewals();
+				}
 				throw LockStoreException.retryable(describeTimeout());
 			}
+		}
+
+		/**
+		 * Leaves the renewals to the next round. They are useful until their leases end,
+		 * and the engine's next retry could miss a {@linkplain RenewalWindows window}.
+		 */
+		private void passOnRenewals() {
+			List<RecordCommand<?>> renewals = this.commands.stream()
+				.filter((command) -> command.kind == Kind.RENEWAL)
+				.toList();
+			RecordWriter.this.arrived.addAll(0, renewals);
+			this.commands.removeIf((command) -> command.kind == Kind.RENEWAL);
 		}
 
 		private void retry() {

@@ -45,6 +45,8 @@ final class RecordServers implements SimulatedServers {
 
 	private static final long MS = VirtualTime.MS;
 
+	private static final boolean TRACE = Boolean.getBoolean("simulation.trace");
+
 	private static final Instant ORIGIN = Instant.parse("2027-01-01T00:00:00Z");
 
 	final VirtualTime time;
@@ -71,15 +73,21 @@ final class RecordServers implements SimulatedServers {
 
 	private long stoppedUntil;
 
+	private long lastWriteAt;
+
 	private long digest;
 
 	RecordServers(VirtualTime time) {
-		Random random = time.random;
+		this(time, time.random.nextInt(3) > 0, time.random.nextBoolean(),
+				List.of(0L, 0L, 0L, 2_000 * MS, 14 * 60_000 * MS).get(time.random.nextInt(5)));
+	}
+
+	RecordServers(VirtualTime time, boolean transactions, boolean readsAfterRejection, long maxSkew) {
 		this.time = time;
-		this.transactions = random.nextInt(3) > 0;
-		this.readsAfterRejection = random.nextBoolean();
-		this.versionsFollowAClock = random.nextInt(3) == 0;
-		this.maxSkew = List.of(0L, 0L, 0L, 2_000 * MS, 14 * 60_000 * MS).get(random.nextInt(5));
+		this.transactions = transactions;
+		this.readsAfterRejection = readsAfterRejection;
+		this.versionsFollowAClock = time.random.nextInt(3) == 0;
+		this.maxSkew = maxSkew;
 		this.data.skip((this.versionsFollowAClock && !this.transactions) ? 1L << 60 : 0);
 	}
 
@@ -99,6 +107,23 @@ final class RecordServers implements SimulatedServers {
 	@Override
 	public long timeout() {
 		return 2_000 * MS;
+	}
+
+	/** The attempts of a distant instance lose against the writes of closer ones. */
+	@Override
+	public long delayByOthers(SimulatedNode node) {
+		return (node.roundTrip() > VirtualTime.MAX_ROUND_TRIP) ? timeout() : 0;
+	}
+
+	/** On a busy lock, a shorter one leaves too little time between renewal windows. */
+	@Override
+	public long shortestLease(long distance) {
+		return 60 * distance;
+	}
+
+	@Override
+	public long delayOfRenewal(long lease) {
+		return Math.min(lease / 12, timeout() / 4);
 	}
 
 	/** Minimum hold times follow the wall clocks of the instances. */
@@ -126,9 +151,15 @@ final class RecordServers implements SimulatedServers {
 		this.clients.forEach((client) -> client.interrupt(nanos));
 	}
 
-	Outcome write(Swap swap, Change change) {
+	Outcome write(SimulatedNode node, Swap swap, Change change) {
+		this.data.skip(this.versionsFollowAClock ? (this.time.now() - this.lastWriteAt) / 1_000 : 0);
+		this.lastWriteAt = this.time.now();
 		Outcome outcome = this.data.write(swap, change);
 		this.digest = 31 * this.digest + Objects.hash(this.time.now(), swap.next(), outcome.written());
+		if (TRACE) {
+			System.out.println(this.time.now() / MS + " " + node.prefix()
+					+ (outcome.written() ? " writes " + swap.key() + "\n" + swap.next() : " is rejected"));
+		}
 		if (outcome.written()) {
 			this.leases.put(swap.key(),
 					Objects.toString(swap.next(), "")

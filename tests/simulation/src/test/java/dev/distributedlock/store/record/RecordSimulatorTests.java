@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Random histories of {@link RecordLockStore}. To repeat one, run {@link #guaranteesHold}
- * with {@code -Dsimulation.seed=7}.
+ * with {@code -Dsimulation.seed=7 -Dsimulation.trace=true}.
  */
 @Tag("merge")
 class RecordSimulatorTests {

@@ -1,0 +1,197 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.store.record;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.engine.HistoryChecks;
+import dev.distributedlock.engine.SimulatedNode;
+import dev.distributedlock.engine.VirtualTime;
+import dev.distributedlock.engine.Workload;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that a holder which is 100 ms away from the servers keeps a busy lock, and what
+ * that costs the other callers.
+ */
+@Tag("merge")
+class DistantHolderTests {
+
+	private static final long MS = VirtualTime.MS;
+
+	private static final LockRequest WRITE = LockRequest.of("catalog").leaseTime(Duration.ofSeconds(10));
+
+	private static final LockRequest READ = WRITE.shared();
+
+	private final VirtualTime time = new VirtualTime(1);
+
+	private final List<SimulatedNode> near = new ArrayList<>();
+
+	/** How long each successful call of the near nodes took, in milliseconds. */
+	private final List<Long> waits = new ArrayList<>();
+
+	/** How much of their leases they started with. */
+	private final List<Duration> leases = new ArrayList<>();
+
+	private SimulatedNode far = deploy(0);
+
+	private SimulatedNode deploy(long maxSkew) {
+		RecordServers servers = new RecordServers(this.time, /* transactions= */ false,
+				/* readsAfterRejection= */ true, maxSkew);
+		HistoryChecks checks = new HistoryChecks(this.time, servers, /* errors= */ false);
+		Workload none = new Workload(List.of(), List.of(), 1, 1);
+		this.near.clear();
+		IntStream.range(0, 6).forEach((i) -> this.near.add(new SimulatedNode(this.time, servers, checks, i, none)));
+		SimulatedNode node = this.near.remove(0);
+		node.distance(100 * MS);
+		return node;
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 6, 10, 60 })
+	void readerKeepsItsLock(int leaseSeconds) {
+		LockLease reader = hold(this.far, READ.leaseTime(Duration.ofSeconds(leaseSeconds)));
+		keepBusy(READ);
+		pass(leaseSeconds * 1_200L + 10_000);
+		assertThat(reader.isValid()).isTrue();
+	}
+
+	@Test
+	void permitHolderKeepsItsLock() {
+		LockLease holder = hold(this.far, WRITE.permits(50));
+		keepBusy(WRITE.permits(50));
+		pass(25_000);
+		assertThat(holder.isValid()).isTrue();
+	}
+
+	@Test
+	void writerKeepsItsLockWhileWaitersComeAndGo() {
+		LockLease writer = hold(this.far, WRITE);
+		keepBusy(READ.waitTime(Duration.ofMillis(20)));
+		pass(25_000);
+		assertThat(writer.isValid()).isTrue();
+	}
+
+	@Test
+	void readerKeepsItsLockIfTheOthersArriveLate() {
+		LockLease reader = hold(this.far, READ);
+		pass(3_000);
+		for (SimulatedNode node : this.near) {
+			keepBusy(node, READ);
+			pass(600);
+		}
+		pass(25_000);
+		assertThat(reader.isValid()).isTrue();
+	}
+
+	@Test
+	void readerKeepsItsLockIfTheWallClocksDiffer() {
+		this.far = deploy(50_000 * MS);
+		LockLease reader = hold(this.far, READ);
+		keepBusy(READ);
+		pass(25_000);
+		assertThat(reader.isValid()).isTrue();
+	}
+
+	@Test
+	void readerKeepsItsLockAlthoughItIsPausedDuringAWindow() {
+		LockLease reader = hold(this.far, READ);
+		keepBusy(READ);
+		pass(4_500);
+		this.far.pause(3_000 * MS);
+		pass(20_000);
+		assertThat(reader.isValid()).isTrue();
+	}
+
+	@Test
+	void readersKeepTheirLockBesideOneWithALongerLease() {
+		List<LockLease> readers = new ArrayList<>(List.of(hold(this.far, READ.leaseTime(Duration.ofHours(1)))));
+		IntStream.range(0, 10).forEach((i) -> readers.add(hold(this.far, READ)));
+		keepBusy(READ);
+		pass(25_000);
+		assertThat(readers).allMatch(LockLease::isValid);
+	}
+
+	@Test
+	void holderThatRenewsInTimeDelaysNobody() {
+		hold(this.near.remove(0), READ);
+		hold(this.near.remove(0), READ.holdAtLeast(Duration.ofSeconds(9))).closeAsync();
+		keepBusy(READ);
+		pass(12_000);
+		assertThat(this.waits).hasSizeGreaterThan(500).allMatch((wait) -> wait < 200);
+	}
+
+	@Test
+	void deadHolderDelaysOthersByAQuarterOfTheCommandTimeout() {
+		hold(this.far, READ);
+		this.far.kill();
+		keepBusy(READ);
+		pass(12_000);
+		assertThat(this.waits).anyMatch((wait) -> wait > 400).allMatch((wait) -> wait < 750);
+	}
+
+	@Test
+	void callerThatWaitsForAWindowGetsMostOfAFixedLease() {
+		hold(this.far, READ);
+		this.far.kill();
+		keepBusy(this.near.get(0), READ.leaseTime(Duration.ofMillis(300)).renew(false));
+		pass(12_000);
+		assertThat(this.leases).isNotEmpty().allMatch((left) -> left.toMillis() >= 250);
+	}
+
+	private LockLease hold(SimulatedNode node, LockRequest request) {
+		CompletableFuture<LockLease> lease = node.acquire(request);
+		for (int i = 0; i < 1_000 && !lease.isDone(); i++) {
+			pass(1);
+		}
+		assertThat(lease).isCompleted();
+		return lease.join();
+	}
+
+	private void keepBusy(LockRequest request) {
+		this.near.forEach((node) -> keepBusy(node, request));
+	}
+
+	/** Makes 20 calls a second. */
+	private void keepBusy(SimulatedNode node, LockRequest request) {
+		this.time.after(node, this.time.random.nextInt(100) * MS, () -> keepBusy(node, request));
+		long start = this.time.now();
+		var ignored = node.acquire(request).thenAccept((lease) -> {
+			this.waits.add((this.time.now() - start) / MS);
+			this.leases.add(lease.remaining());
+			this.time.after(node, 5 * MS, lease::closeAsync);
+		});
+	}
+
+	private void pass(long millis) {
+		long end = this.time.now() + millis * MS;
+		while (this.time.step(end)) {
+			// The tasks do the work.
+		}
+	}
+
+}
