@@ -49,6 +49,7 @@ import dev.distributedlock.store.state.RecordDecision;
 import dev.distributedlock.store.state.RecordDecision.Ended;
 import dev.distributedlock.store.state.RecordHolder;
 import dev.distributedlock.store.state.RecordTime;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes all decisions for the locks of a partition. The result is a function of the log's
@@ -95,6 +96,8 @@ final class LockStateMachine {
 
 	private int partitions;
 
+	private boolean hasHeader;
+
 	/** Starts before the first entry. */
 	LockStateMachine() {
 		this.time = new LogTime();
@@ -108,6 +111,7 @@ final class LockStateMachine {
 		this.time = new LogTime(in);
 		this.lastToken = in.integer64();
 		this.partitions = in.integer32();
+		this.hasHeader = in.bool();
 		this.marks = new SnapshotMarks(in);
 		this.sessions = Sessions.readFrom(in);
 		for (int size = in.integer32(); size > 0; size--) {
@@ -130,7 +134,7 @@ final class LockStateMachine {
 	byte[] snapshot() {
 		BytesOut out = SnapshotFormat.create().put(this.position);
 		this.time.writeTo(out);
-		out.put(this.lastToken).put(this.partitions);
+		out.put(this.lastToken).put(this.partitions).put(this.hasHeader);
 		this.marks.writeTo(out);
 		this.sessions.writeTo(out);
 		out.put(this.locks.size());
@@ -140,19 +144,15 @@ final class LockStateMachine {
 
 	/**
 	 * Applies the next entry. An entry that was already applied has no effect.
-	 * @throws LockStoreException if the entry is of a later version that all other
-	 * instances support
+	 * @throws LockStoreException if the entry shows that the log belongs to another
+	 * version
 	 */
 	Decisions apply(long position, long epoch, long millis, byte[] record) {
 		Decisions decisions = new Decisions();
 		if (position <= this.position) {
 			return decisions;
 		}
-		int version = Frame.RECORD.version(record);
-		if (version > LogCodec.VERSION && this.sessions.allRead(version)) {
-			throw LogCodec.laterVersion("record", version);
-		}
-		Numbered numbered = (version == LogCodec.VERSION) ? LogCodec.decode(record) : null;
+		Numbered numbered = read(record);
 		this.position = position;
 		this.time.advance(epoch, millis);
 		// Every entry advances the time of all locks.
@@ -168,6 +168,23 @@ final class LockStateMachine {
 			decisions.wantSnapshot();
 		}
 		return decisions;
+	}
+
+	/** Returns the command of an entry, unless {@link LogCodec} gives it no effect. */
+	private @Nullable Numbered read(byte[] record) {
+		if (LogCodec.isHeader(record)) {
+			this.hasHeader = true;
+			return null;
+		}
+		int version = Frame.RECORD.version(record);
+		if (version == LogCodec.VERSION) {
+			return this.hasHeader ? LogCodec.decode(record) : null;
+		}
+		if ((version > LogCodec.VERSION) ? this.sessions.allRead(version)
+				: version != Frame.NONE && this.sessions.isEmpty()) {
+			throw LogCodec.otherVersion("record", version);
+		}
+		return null;
 	}
 
 	private void carryOut(UUID session, LogCommand command, Decisions decisions) {
@@ -281,6 +298,11 @@ final class LockStateMachine {
 
 	private long now() {
 		return this.time.now();
+	}
+
+	/** Returns whether the log has its {@linkplain LogCodec#header() header}. */
+	boolean hasHeader() {
+		return this.hasHeader;
 	}
 
 	/** Returns the number of locks that are held or waited for. */

@@ -17,6 +17,7 @@ package dev.distributedlock.store.log;
 
 import java.nio.BufferUnderflowException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.UUID;
 
 import dev.distributedlock.InvalidLockKeyException;
@@ -43,20 +44,27 @@ import org.jspecify.annotations.Nullable;
 final class LogCodec {
 
 	/*-
-	 * The version also covers the decisions. A change to how the state machine processes
-	 * an entry must raise the version and keep the old behavior for entries of the old
-	 * version.
+	 * The version covers entries, snapshots and decisions: replicas that decide differently
+	 * grant one lock twice. Any change to the effect of an entry must raise it, which
+	 * StableDecisionsTests enforces.
 	 *
-	 * Each entry states which version its sender can read. An entry of a later version has no
-	 * effect in any instance while a session reads only earlier ones (Sessions#allRead).
-	 * So a new version may be written as soon as all instances have been upgraded, and
-	 * neither an instance that is upgraded first nor a forged entry can stop the others.
-	 * An instance that starts after that and does not know the version must stop, because
-	 * its decisions would differ from those of the others.
+	 * A log belongs to the version of its first entry. An instance of another version stops
+	 * there, or at a snapshot. Its own entries have no effect in any instance, so neither
+	 * an instance that is deployed by mistake nor a forged entry can stop the others.
+	 *
+	 * A later version can avoid downtime by keeping the formats and decisions of this one.
+	 * Each entry states which version its sender can read, and an entry of a later version
+	 * takes effect when all sessions can read it (Sessions#allRead). An instance that starts
+	 * after that and does not know the version stops.
+	 *
+	 * Version 1 lacks the rule of the first entry: it would skip the entries of this
+	 * version, and grant their locks again. So a log begins with a header, which version 1
+	 * takes for a session that reads all versions. It then stops at the next entry. No
+	 * entry has an effect before the header, because any entry can be lost.
 	 */
 
-	/** The latest version that this instance can read, and the one that it writes. */
-	static final int VERSION = 1;
+	/** The only version that this instance reads, and the one that it writes. */
+	static final int VERSION = 2;
 
 	/** A longer lease is stored as this one, so that times cannot overflow. */
 	static final Duration MAX_LEASE = Duration.ofDays(36_500);
@@ -81,7 +89,21 @@ final class LogCodec {
 
 	private static final byte SHORTEN = 10;
 
+	private static final byte[] HEADER = header();
+
 	private LogCodec() {
+	}
+
+	/**
+	 * Returns the entry that begins a log, which is the same in all versions. Its number,
+	 * 0, keeps version 1 from executing its command.
+	 */
+	static byte[] header() {
+		return Frame.end(Frame.RECORD.begin(1).put(new UUID(0, 0)).put(Byte.MAX_VALUE).put(0L).put(BYE));
+	}
+
+	static boolean isHeader(byte[] record) {
+		return Arrays.equals(record, HEADER);
 	}
 
 	static byte[] encode(Numbered numbered) {
@@ -162,11 +184,12 @@ final class LogCodec {
 		}
 	}
 
-	static LockStoreException laterVersion(String what, int version) {
+	static LockStoreException otherVersion(String what, int version) {
 		return LockStoreException.nonRetryable("The log contains a " + what + " of version " + version
-				+ ", but this instance only supports version " + VERSION
-				+ ". Upgrade this instance to the version that wrote the log. To return to this version everywhere, stop "
-				+ "all instances and delete the log with its snapshots");
+				+ ", but this instance only supports version " + VERSION + ". "
+				+ ((version > VERSION) ? "Upgrade this instance to the version that wrote the log. To return"
+						: "The two versions cannot share a log. To upgrade")
+				+ " to this version everywhere, stop all instances and delete the log with its snapshots");
 	}
 
 	private static @Nullable LogCommand command(BytesIn in) {

@@ -100,13 +100,15 @@ final class LogPartition implements ReplicatedLog.Follower {
 
 	private volatile int size;
 
+	private volatile boolean hasHeader;
+
 	/** Whether no entry was applied since the last {@link #writeIfNeeded()}. */
 	private volatile boolean silent;
 
 	private volatile @Nullable LockStoreException failure;
 
 	/**
-	 * The failure caused by a later version. It is cleared by the next state that can be
+	 * The failure caused by another version. It is cleared by the next state that can be
 	 * read. Used only by the thread that applies entries.
 	 */
 	private @Nullable LockStoreException unreadable;
@@ -154,6 +156,10 @@ final class LogPartition implements ReplicatedLog.Follower {
 
 	private CompletionStage<?> append(Numbered numbered) {
 		try {
+			if (!this.hasHeader) {
+				// If it is lost, the command has no effect and gets no response.
+				CompletionStage<?> ignored = this.log.append(this.number, LogCodec.header());
+			}
 			return this.log.append(this.number, LogCodec.encode(numbered));
 		}
 		catch (RuntimeException ex) {
@@ -237,6 +243,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 		}
 		try {
 			this.size = this.machine.size();
+			this.hasHeader = this.machine.hasHeader();
 			publish(decisions);
 			if (decisions.isSnapshotDue() && isMine(decisions.command())) {
 				CompletionStage<?> ignored = this.log.keep(this.number, position, this.machine.snapshot())
@@ -355,6 +362,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 		}
 		this.torn = null;
 		this.size = this.machine.size();
+		this.hasHeader = this.machine.hasHeader();
 		this.doubtful.addAll(before);
 		this.doubtful.removeAll(this.machine.heldBy(this.session));
 		if (!this.doubtful.isEmpty()) {

@@ -56,8 +56,14 @@ final class Sessions {
 	 * that ended a short time ago, because their instances may have been restarted.
 	 */
 	boolean allRead(int version) {
-		return !this.sessions.isEmpty()
-				&& this.sessions.values().stream().allMatch((session) -> session.reads() >= version);
+		return this.sessions.values().stream().allMatch((session) -> session.reads() >= version);
+	}
+
+	/**
+	 * Returns whether no entry was ever accepted: the latest session is never removed.
+	 */
+	boolean isEmpty() {
+		return this.sessions.isEmpty();
 	}
 
 	void forget(long now) {

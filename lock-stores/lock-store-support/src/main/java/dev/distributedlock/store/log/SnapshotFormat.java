@@ -23,18 +23,16 @@ import dev.distributedlock.store.state.RecordHolder;
 import dev.distributedlock.store.state.RecordWaiter;
 
 /**
- * The parts of a snapshot that are not written by their own types. The version must be
- * incremented whenever the format of the state changes.
+ * The parts of a snapshot that are not written by their own types. Any change to the
+ * format must raise {@link LogCodec#VERSION}.
  */
 final class SnapshotFormat {
-
-	private static final int VERSION = 1;
 
 	private SnapshotFormat() {
 	}
 
 	static BytesOut create() {
-		return Frame.SNAPSHOT.begin(VERSION);
+		return Frame.SNAPSHOT.begin(LogCodec.VERSION);
 	}
 
 	static BytesIn open(byte[] snapshot) {
@@ -43,8 +41,8 @@ final class SnapshotFormat {
 			throw LockStoreException
 				.nonRetryable("The snapshots of the log contain other data. Check that nothing else writes to them");
 		}
-		if (version != VERSION) {
-			throw LogCodec.laterVersion("snapshot", version);
+		if (version != LogCodec.VERSION) {
+			throw LogCodec.otherVersion("snapshot", version);
 		}
 		return Frame.content(snapshot);
 	}

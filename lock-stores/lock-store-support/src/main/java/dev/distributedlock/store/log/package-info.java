@@ -37,9 +37,8 @@
  * to the next waiter. Instances read their grants, losses and revocations from the log,
  * without separate messages.</li>
  * </ul>
- * <b>Versions:</b> an entry contains the latest version that its sender reads, and one of
- * a later version has an effect only when all instances read it. So instances can be
- * upgraded one at a time (rolling upgrade).
+ * <b>Versions:</b> a log belongs to one version of the formats and decisions. An instance
+ * of another version refuses all commands, and its entries have no effect on the others.
  * <p>
  * <b>Not guaranteed:</b> if a log loses confirmed entries (an unclean election, a deleted
  * topic), grants are lost, too. There are then two holders until the first one notices,

@@ -79,9 +79,13 @@ final class History {
 	/** Returns the next entry. */
 	Entry next() {
 		pass();
-		if (chance(150)) {
-			// Somebody else's, or one of a later version, which not all instances read.
-			return entry(null, this.random.nextBoolean() ? new byte[] { 'X', 1, 2 } : Frame.end(Frame.RECORD.begin(2)));
+		if (this.position < 0) {
+			return entry(null, LogCodec.header());
+		}
+		if (!this.recent.isEmpty() && chance(150)) {
+			// Somebody else's, or one of another version, which has not begun the log.
+			return entry(null, this.random.nextBoolean() ? new byte[] { 'X', 1, 2 }
+					: Frame.end(Frame.RECORD.begin(LogCodec.VERSION + any(List.of(-1, 1)))));
 		}
 		Numbered command = (chance(20) && !this.recent.isEmpty()) ? any(this.recent) : fresh();
 		this.recent.add(command);

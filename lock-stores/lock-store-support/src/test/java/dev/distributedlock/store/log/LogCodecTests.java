@@ -96,24 +96,31 @@ class LogCodecTests {
 		assertThat(LogCodec.decode(Frame.end(renewal))).isNull();
 	}
 
+	/** Version 1 stops at the next entry only if it can read this one. */
+	@Test
+	void headerIsTheSameInAllVersions() {
+		assertThat(HexFormat.of().formatHex(LogCodec.header()))
+			.isEqualTo("8e444c5201" + "00".repeat(16) + "7f" + "0000000000000000" + "08" + "52492b5b");
+	}
+
 	@Test
 	void wireFormatIsStableAcrossReleases() {
 		byte[] release = LogCodec.encode(new Numbered(SESSION, 7, new Release(LockKey.of("k", "ä"), "o-1", 9)));
 		assertThat(HexFormat.of().formatHex(release))
-			.isEqualTo("8e444c5201" + "0102030405060708" + "1112131415161718" + "01" + "0000000000000007" + "04"
-					+ "000000046b3ac3a4" + "000000036f2d31" + "0000000000000009" + "320d0ff3");
+			.isEqualTo("8e444c5202" + "0102030405060708" + "1112131415161718" + "02" + "0000000000000007" + "04"
+					+ "000000046b3ac3a4" + "000000036f2d31" + "0000000000000009" + "3e3892b4");
 		byte[] attempt = LogCodec.encode(new Numbered(SESSION, 8,
 				new Attempts(List.of(new AcquireCommand(KEY, "o", "i", Duration.ofSeconds(30), true, 2, 3)))));
-		assertThat(HexFormat.of().formatHex(attempt)).isEqualTo("8e444c5201" + "0102030405060708" + "1112131415161718"
-				+ "01" + "0000000000000008" + "01" + "00000001" + "000000016b" + "000000016f" + "0000000169"
-				+ "0000000000007530" + "01" + "00000002" + "00000003" + "2b60bbef");
+		assertThat(HexFormat.of().formatHex(attempt)).isEqualTo("8e444c5202" + "0102030405060708" + "1112131415161718"
+				+ "02" + "0000000000000008" + "01" + "00000001" + "000000016b" + "000000016f" + "0000000169"
+				+ "0000000000007530" + "01" + "00000002" + "00000003" + "5aefa83e");
 	}
 
 	@Test
 	void emptySnapshotFormatIsStable() {
-		assertThat(HexFormat.of().formatHex(new LockStateMachine().snapshot()))
-			.isEqualTo("8e444c5301" + "ffffffffffffffff" + "ffffffffffffffff" + "0000000000000000".repeat(4)
-					+ "00000000" + "ffffffffffffffff" + "0000000000000000" + "00000000" + "00000000" + "b157eaf2");
+		assertThat(HexFormat.of().formatHex(new LockStateMachine().snapshot())).isEqualTo(
+				"8e444c5302" + "ffffffffffffffff" + "ffffffffffffffff" + "0000000000000000".repeat(4) + "00000000"
+						+ "00" + "ffffffffffffffff" + "0000000000000000" + "00000000" + "00000000" + "584b8dd0");
 	}
 
 }

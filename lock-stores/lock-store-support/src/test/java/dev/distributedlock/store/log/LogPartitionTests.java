@@ -24,6 +24,7 @@ import java.util.concurrent.CompletionStage;
 
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.internal.concurrent.Timeline;
+import dev.distributedlock.store.log.LogCommand.ListLocks;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,11 +41,27 @@ class LogPartitionTests {
 		Written log = new Written();
 		try (Messages messages = new Messages("test")) {
 			LogPartition partition = partition(log, messages);
+			partition.apply(0, 0, 0, LogCodec.header());
 			for (int i = 0; i < 3 * LogPartition.MAX_IDLE; i++) {
 				partition.writeIfNeeded();
 			}
 		}
 		assertThat(log.records).hasSize(2);
+	}
+
+	@Test
+	void headerIsSentUntilItIsReadAndAgainForANewLog() {
+		Written log = new Written();
+		try (Messages messages = new Messages("test")) {
+			LogPartition partition = partition(log, messages);
+			partition.send(ListLocks.NONE);
+			partition.send(ListLocks.NONE);
+			partition.apply(0, 0, 0, LogCodec.header());
+			partition.send(ListLocks.NONE);
+			partition.restore(null);
+			partition.send(ListLocks.NONE);
+		}
+		assertThat(log.records).map(LogCodec::isHeader).containsExactly(true, false, true, false, false, true, false);
 	}
 
 	/** The reader tries again, until an operator deletes the log. */

@@ -166,8 +166,11 @@ public final class SimulatedLog implements LockStore {
 		if (this.position % SNAPSHOT_EVERY == 0) {
 			this.machine = LockStateMachine.restored(this.machine.snapshot());
 		}
-		Decisions decisions = this.machine.apply(this.position++, this.epoch,
-				Duration.ofNanos(this.nanos.getAsLong()).toMillis() + this.skew,
+		long millis = Duration.ofNanos(this.nanos.getAsLong()).toMillis() + this.skew;
+		if (!this.machine.hasHeader()) {
+			this.machine.apply(this.position++, this.epoch, millis, LogCodec.header());
+		}
+		Decisions decisions = this.machine.apply(this.position++, this.epoch, millis,
 				LogCodec.encode(new Numbered(session, number, command)));
 		decisions.lost()
 			.forEach((loss) -> this.listeners.forEach((listener) -> listener.lost(loss.key(), loss.owner())));

@@ -21,15 +21,20 @@ import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.log.LogCommand.Bye;
 import dev.distributedlock.store.log.LogCommand.Hello;
 import dev.distributedlock.store.log.LogCommand.Numbered;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Tests of a log that later versions of this library use, too.
+ * Tests of a log that other versions of this library use, too.
  */
-class LaterVersionTests {
+class OtherVersionTests {
+
+	private static final int EARLIER = LogCodec.VERSION - 1;
 
 	private static final int LATER = LogCodec.VERSION + 1;
 
@@ -43,25 +48,56 @@ class LaterVersionTests {
 
 	private long millis = 1_700_000_000_000L;
 
+	@BeforeEach
+	void beginLog() {
+		apply(LogCodec.header());
+	}
+
 	@Test
 	void entryOfALaterVersionHasNoEffectWhileAnInstanceCannotReadIt() {
 		hello(OLD, LogCodec.VERSION);
 		hello(UPGRADED, LATER);
-		assertThat(apply(later()).command()).isNull();
+		assertThat(apply(entry(LATER)).command()).isNull();
 		assertThat(hello(OLD, LogCodec.VERSION).responses()).hasSize(1);
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { EARLIER, LATER })
+	void logThatAnotherVersionHasBegunIsRejectedWithBothVersions(int version) {
+		assertThatThrownBy(() -> apply(entry(version))).satisfies((ex) -> namesBothVersions(ex, version));
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { EARLIER, LATER })
+	void snapshotOfAnotherVersionIsRejectedWithBothVersions(int version) {
+		assertThatThrownBy(() -> LockStateMachine.restored(Frame.end(Frame.SNAPSHOT.begin(version))))
+			.satisfies((ex) -> namesBothVersions(ex, version));
+	}
+
 	@Test
-	void entryOfALaterVersionInANewLogHasNoEffect() {
-		assertThat(apply(later()).command()).isNull();
+	void entryOfAnEarlierVersionHasNoEffectInALogOfThisVersion() {
+		hello(OLD, LogCodec.VERSION);
+		this.machine = LockStateMachine.restored(this.machine.snapshot());
+		assertThat(apply(entry(EARLIER)).command()).isNull();
+		assertThat(hello(OLD, LogCodec.VERSION).responses()).hasSize(1);
+	}
+
+	/** Version 1 would skip it, and grant its lock again. */
+	@Test
+	void entryHasNoEffectBeforeTheHeader() {
+		this.machine = LockStateMachine.restored(new LockStateMachine().snapshot());
+		assertThat(hello(OLD, LogCodec.VERSION).command()).isNull();
+		apply(LogCodec.header());
+		this.machine = LockStateMachine.restored(this.machine.snapshot());
+		assertThat(hello(OLD, LogCodec.VERSION).responses()).hasSize(1);
 	}
 
 	@Test
 	void laterVersionThatAllOthersSupportIsRejectedWithARemedy() {
 		hello(UPGRADED, LATER);
-		assertThatThrownBy(() -> apply(later())).isInstanceOfSatisfying(LockStoreException.class, (ex) -> {
+		assertThatThrownBy(() -> apply(entry(LATER))).isInstanceOfSatisfying(LockStoreException.class, (ex) -> {
 			assertThat(ex.isRetryable()).isFalse();
-			assertThat(ex).hasMessageContaining("version 2")
+			assertThat(ex).hasMessageContaining("version " + LATER)
 				.hasMessageContaining("Upgrade this instance")
 				.hasMessageContaining("delete the log");
 		});
@@ -74,26 +110,25 @@ class LaterVersionTests {
 		apply(LogCodec.encode(new Numbered(OLD, ++this.position, new Bye())));
 		hello(UPGRADED, LATER);
 		this.machine = LockStateMachine.restored(this.machine.snapshot());
-		assertThat(apply(later()).command()).isNull();
+		assertThat(apply(entry(LATER)).command()).isNull();
 		this.millis += Sessions.FORGET_MILLIS + 1;
 		hello(UPGRADED, LATER);
-		assertThatThrownBy(() -> apply(later())).isInstanceOf(LockStoreException.class);
+		assertThatThrownBy(() -> apply(entry(LATER))).isInstanceOf(LockStoreException.class);
 	}
 
-	@Test
-	void snapshotOfALaterVersionIsRejectedWithARemedy() {
-		byte[] snapshot = Frame.end(Frame.SNAPSHOT.begin(9));
-		assertThatThrownBy(() -> LockStateMachine.restored(snapshot)).isInstanceOf(LockStoreException.class)
-			.hasMessageContaining("version 9")
-			.hasMessageContaining("Upgrade this instance");
+	private static void namesBothVersions(Throwable failure, int other) {
+		assertThat(failure)
+			.isInstanceOfSatisfying(LockStoreException.class, (ex) -> assertThat(ex.isRetryable()).isFalse())
+			.hasMessageContainingAll("of version " + other, "supports version " + LogCodec.VERSION, "delete the log",
+					(other == LATER) ? "Upgrade this instance" : "To upgrade");
 	}
 
 	private Decisions hello(UUID session, int reads) {
 		return apply(LogCodec.encode(new Numbered(session, reads, this.position + 1, new Hello(1))));
 	}
 
-	private static byte[] later() {
-		return Frame.end(Frame.RECORD.begin(LATER).put("whatever it means"));
+	private static byte[] entry(int version) {
+		return Frame.end(Frame.RECORD.begin(version).put("whatever it means"));
 	}
 
 	private Decisions apply(byte[] record) {
