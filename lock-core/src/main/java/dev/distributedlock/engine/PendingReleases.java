@@ -312,9 +312,13 @@ final class PendingReleases {
 			return PendingReleases.this.releases.get(this.owner) == this;
 		}
 
-		/** An attempt may still be executed when an unresponsive store recovers. */
+		/**
+		 * An attempt may still be executed when an unresponsive store recovers. A log
+		 * counts an outage only toward leases that were shortened, and would otherwise
+		 * begin the rest of a minimum hold time afterwards.
+		 */
 		private boolean isObsolete(long now) {
-			return this.leaseEnd + (this.twice ? MAX_OUTAGE : 0) - now <= 0;
+			return this.leaseEnd + ((this.twice || this.toShorten) ? MAX_OUTAGE : 0) - now <= 0;
 		}
 
 		/** A sleeping store is not woken to release a lock that is expiring anyway. */

@@ -202,6 +202,20 @@ class LeastHoldTests {
 		this.there.tryAcquire(NOW).orElseThrow().close();
 	}
 
+	/** A log store does not count an outage toward a lease that was not shortened. */
+	@Test
+	void lockIsReleasedAfterAnOutageThatPreventedShorteningAndOutlastedTheLease() {
+		LockLease lease = Registries.granted(acquire(this.here, MINUTE));
+		this.store.always(Operation.SHORTEN, FaultyStore.Fault.REQUEST_LOST);
+		this.store.always(Operation.RELEASE, FaultyStore.Fault.REQUEST_LOST);
+		lease.close();
+		this.time.advance(Duration.ofMinutes(5));
+		long failed = this.store.count(Operation.RELEASE);
+		this.store.heal();
+		this.time.advance(Duration.ofMinutes(1));
+		assertThat(this.store.count(Operation.RELEASE)).isEqualTo(failed + 1);
+	}
+
 	@Test
 	void waiterInTheStoreQueueDoesNotGetTheLockDuringTheRemainingTime() {
 		LockLease lease = Registries.granted(acquire(this.here, ORDER.holdAtLeast(Duration.ofSeconds(5))));
