@@ -80,6 +80,21 @@ class RaftLogIntegrationTests {
 				(acquired) -> assertThat(acquired.token()).isGreaterThan(token));
 	}
 
+	@Test
+	void downtimeEndsAMinimumHoldTimeButNotTheLeaseOfARunningHolder() {
+		RaftPeers peers = RaftPeers.create(1);
+		RaftLockStore before = opened(peers.open(0));
+		AcquireCommand claim = new AcquireCommand(LockKey.of("job"), "one", "instance", Duration.ofHours(1), false);
+		acquired(before);
+		await(before.acquire(claim));
+		assertThat(await(before.shorten(claim.key(), claim.owner(), claim.lease()))).isTrue();
+		before.close();
+		RaftLockStore after = opened(peers.open(0, InstantSource.offset(InstantSource.system(), Duration.ofHours(2)),
+				RatisSettings.SNAPSHOT_ENTRIES));
+		assertThat(ask(() -> after.holder(claim.key()))).isEmpty();
+		assertThat(ask(() -> after.holder(KEY))).isPresent();
+	}
+
 	/** After a power failure, or if the process was killed. */
 	@Test
 	void entryThatWasNotWrittenCompletelyIsRemoved() throws IOException {

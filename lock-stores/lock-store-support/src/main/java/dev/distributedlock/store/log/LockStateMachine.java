@@ -67,7 +67,7 @@ final class LockStateMachine {
 	 * whose time is later than that timestamp by the lease, and the log's time does not
 	 * run faster than a leader's clock (LogTime). The conflicting grant was therefore
 	 * made after s + lease, minus the clock drift during a lease, which the margin
-	 * covers.
+	 * covers. Only a lease that its owner has given up can end earlier (MinimumHolds).
 	 *
 	 * Why a grant from the queue is equally safe: its owner counts the lease from its
 	 * last denial, which contains the partition's last token at that entry. Only a later
@@ -86,6 +86,8 @@ final class LockStateMachine {
 
 	private final SnapshotMarks marks;
 
+	private final MinimumHolds minimumHolds;
+
 	private final Map<LockKey, LockRecord> locks = new HashMap<>();
 
 	private final LeaseEnds ends = new LeaseEnds();
@@ -103,6 +105,7 @@ final class LockStateMachine {
 		this.time = new LogTime();
 		this.sessions = new Sessions();
 		this.marks = new SnapshotMarks();
+		this.minimumHolds = new MinimumHolds();
 		this.position = -1;
 	}
 
@@ -114,6 +117,7 @@ final class LockStateMachine {
 		this.hasHeader = in.bool();
 		this.marks = new SnapshotMarks(in);
 		this.sessions = Sessions.readFrom(in);
+		this.minimumHolds = MinimumHolds.readFrom(in);
 		for (int size = in.integer32(); size > 0; size--) {
 			LockKey key = LockKey.parse(in.text());
 			LockRecord lock = SnapshotFormat.lock(in);
@@ -137,6 +141,7 @@ final class LockStateMachine {
 		out.put(this.lastToken).put(this.partitions).put(this.hasHeader);
 		this.marks.writeTo(out);
 		this.sessions.writeTo(out);
+		this.minimumHolds.writeTo(out);
 		out.put(this.locks.size());
 		inOrder().forEach((key, lock) -> SnapshotFormat.put(out.put(key.value()), lock));
 		return Frame.end(out);
@@ -154,14 +159,16 @@ final class LockStateMachine {
 		}
 		Numbered numbered = read(record);
 		this.position = position;
+		boolean newLeader = this.time.isNewLeader(epoch);
 		this.time.advance(epoch, millis);
 		// Every entry advances the time of all locks.
-		this.ends.due(micros())
-			.forEach((key) -> end(key, decisions, LockRecord::expire).holders()
-				.forEach((holder) -> decisions.add(lost(key, holder, /* revoked= */ false))));
+		this.ends.due(micros()).forEach((key) -> expire(key, decisions));
+		if (newLeader) {
+			countDowntime(millis, decisions);
+		}
 		if (numbered != null && this.sessions.accept(numbered, now())) {
 			decisions.startCommand(numbered);
-			carryOut(numbered.session(), numbered.command(), decisions);
+			carryOut(numbered.session(), numbered.command(), millis, decisions);
 		}
 		if (decisions.command() != null && this.marks.pass(position, now())) {
 			this.sessions.forget(now());
@@ -187,7 +194,22 @@ final class LockStateMachine {
 		return null;
 	}
 
-	private void carryOut(UUID session, LogCommand command, Decisions decisions) {
+	private void countDowntime(long millis, Decisions decisions) {
+		for (MinimumHolds.Rest rest : this.minimumHolds.restsAt(millis)) {
+			changeLease(rest.key(), (lock) -> lock.shorten(rest.owner(), rest.time(), time()));
+			if (rest.time().isZero()) {
+				// At once, or shortening the next lease would end this one unreported.
+				expire(rest.key(), decisions);
+			}
+		}
+	}
+
+	private void expire(LockKey key, Decisions decisions) {
+		end(key, decisions, LockRecord::expire).holders()
+			.forEach((holder) -> decisions.add(lost(key, holder, /* revoked= */ false)));
+	}
+
+	private void carryOut(UUID session, LogCommand command, long millis, Decisions decisions) {
 		String address = session.toString();
 		if (command instanceof Attempts attempts) {
 			attempts.attempts()
@@ -207,8 +229,7 @@ final class LockStateMachine {
 			decisions.add(Response.of(ended.released()));
 		}
 		else if (command instanceof Shorten shorten) {
-			decisions.add(Response
-				.of(changeLease(shorten.key(), (lock) -> lock.shorten(shorten.owner(), shorten.rest(), time()))));
+			decisions.add(Response.of(shorten(shorten, millis)));
 		}
 		else if (command instanceof Read read) {
 			LockRecord lock = this.locks.get(read.key());
@@ -239,6 +260,7 @@ final class LockStateMachine {
 	private Response attempt(LockKey key, String owner, Decisions decisions,
 			BiFunction<LockRecord, RecordTime, RecordDecision> decide) {
 		LockRecord lock = this.locks.computeIfAbsent(key, (unknown) -> new LockRecord());
+		this.minimumHolds.remove(key, owner);
 		RecordDecision decision = decide.apply(lock, time());
 		decided(key, lock, decision.granted(), decisions);
 		// The lease that the owner had waited for may have ended with this entry.
@@ -248,7 +270,16 @@ final class LockStateMachine {
 		return Response.of(decision.released(), result);
 	}
 
+	private boolean shorten(Shorten shorten, long millis) {
+		boolean held = changeLease(shorten.key(), (lock) -> lock.shorten(shorten.owner(), shorten.rest(), time()));
+		if (held) {
+			this.minimumHolds.add(shorten.key(), shorten.owner(), millis + shorten.rest().toMillis());
+		}
+		return held;
+	}
+
 	private boolean renew(RenewCommand renewal) {
+		this.minimumHolds.remove(renewal.key(), renewal.owner());
 		return changeLease(renewal.key(),
 				(lock) -> lock.renew(renewal.owner(), renewal.token(), renewal.lease(), time()));
 	}
@@ -277,6 +308,7 @@ final class LockStateMachine {
 				grant.holder().owner(), grant.acquired(), grant.lease())));
 		this.lastToken = Math.max(this.lastToken, lock.lastToken());
 		this.ends.set(key, lock);
+		this.minimumHolds.retainHolders(key, lock);
 		if (!lock.isHeld() && lock.waiting() == 0) {
 			this.locks.remove(key);
 		}

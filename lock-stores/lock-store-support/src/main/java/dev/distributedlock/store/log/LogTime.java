@@ -28,6 +28,7 @@ final class LogTime {
 	 *   - within an epoch a lease of n ms ends when one clock has counted n ms;
 	 *   - across a change of leader, it lasts longer by the unmeasured time. This includes the
 	 *     rule of Chubby and etcd that leases are extended when a leader takes office.
+	 *     MinimumHolds has the exception.
 	 *
 	 * With only a running maximum of the timestamps, leases would end early whenever a
 	 * leader with a fast clock takes over: in a simulation with clocks 2 s apart, this
@@ -57,8 +58,13 @@ final class LogTime {
 		this.shift = in.integer64();
 	}
 
+	/** Returns whether an entry would be the first one after a change of leader. */
+	boolean isNewLeader(long epoch) {
+		return epoch != this.epoch && this.epoch != NONE;
+	}
+
 	void advance(long epoch, long millis) {
-		if (epoch != this.epoch && this.epoch != NONE) {
+		if (isNewLeader(epoch)) {
 			this.shift = this.now - millis;
 		}
 		this.epoch = epoch;

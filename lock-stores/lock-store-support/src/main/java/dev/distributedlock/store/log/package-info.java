@@ -25,7 +25,8 @@
  * <li><b>Expiry</b>: leases expire by the log's time, based on the timestamps that the
  * log's leader adds to entries when it accepts them. The time does not advance during a
  * leader change, so neither clock differences nor the duration of an election can end a
- * lease. Each entry ends all expired leases of its partition.</li>
+ * lease. Only a lease that serves a minimum hold time also ends by the new leader's
+ * clock. Each entry ends all expired leases of its partition.</li>
  * <li><b>Token</b>: {@code max(last + 1, stamp in µs)} for each partition, stored in its
  * state. Tokens keep increasing after the log was lost, unless the clock was set back by
  * more than the time that has passed since.</li>

@@ -35,17 +35,20 @@ import dev.distributedlock.store.log.LogCommand.Read;
 import dev.distributedlock.store.log.LogCommand.Release;
 import dev.distributedlock.store.log.LogCommand.Renewals;
 import dev.distributedlock.store.log.LogCommand.Revoke;
+import dev.distributedlock.store.log.LogCommand.Shorten;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A random log: a few instances that compete for a few locks, leaders whose clocks differ
- * by up to two seconds, duplicate entries, foreign entries, and pauses.
+ * by up to two seconds, duplicate entries, foreign entries, pauses, and downtime.
  */
 final class History {
 
 	private static final int SKEW_MILLIS = 2_000;
 
 	private static final long PAUSE_MILLIS = 70_000;
+
+	private static final int DOWNTIME_MILLIS = 20_000;
 
 	private final Random random;
 
@@ -118,6 +121,7 @@ final class History {
 		if (chance(60)) {
 			this.leader = this.random.nextInt(3);
 			this.epoch++;
+			this.real += chance(2) ? this.random.nextInt(DOWNTIME_MILLIS) : 0;
 		}
 	}
 
@@ -145,7 +149,7 @@ final class History {
 	}
 
 	private LogCommand command(int instance) {
-		return switch (this.random.nextInt(20)) {
+		return switch (this.random.nextInt(23)) {
 			case 0, 1 -> new Exchange(owner(instance), token(), attempt(instance));
 			case 2, 3 -> new Renewals(List.of(renewal(instance)));
 			case 4 -> new Renewals(List.of(renewal(instance), renewal(instance), renewal(instance)));
@@ -154,6 +158,7 @@ final class History {
 			case 10 -> new Attempts(List.of(attempt(instance), attempt(instance), attempt(instance)));
 			case 11 ->
 				chance(4) ? new Revoke(key(), token() + this.position % 2) : new Hello(2 + this.random.nextInt(2));
+			case 12, 13, 14 -> new Shorten(key(), owner(instance), lease());
 			default -> new Attempts(List.of(attempt(instance)));
 		};
 	}

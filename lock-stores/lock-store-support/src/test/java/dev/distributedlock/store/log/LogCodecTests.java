@@ -36,6 +36,7 @@ import dev.distributedlock.store.log.LogCommand.Read;
 import dev.distributedlock.store.log.LogCommand.Release;
 import dev.distributedlock.store.log.LogCommand.Renewals;
 import dev.distributedlock.store.log.LogCommand.Revoke;
+import dev.distributedlock.store.log.LogCommand.Shorten;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -55,8 +56,8 @@ class LogCodecTests {
 		return Stream.of(new Attempts(List.of(attempt, attempt)), new Exchange("o-0", 17, attempt),
 				new Renewals(List.of(new RenewCommand(KEY, "o", Long.MAX_VALUE, Duration.ofMillis(1)),
 						new RenewCommand(KEY, "o", 0, Duration.ofMillis(2)))),
-				new Release(KEY, "o", 5), new Read(KEY), new Revoke(KEY, 6), new ListLocks(KEY, 7), ListLocks.NONE,
-				new Hello(3), new Bye());
+				new Release(KEY, "o", 5), new Shorten(KEY, "o", Duration.ofMillis(3)), new Read(KEY),
+				new Revoke(KEY, 6), new ListLocks(KEY, 7), ListLocks.NONE, new Hello(3), new Bye());
 	}
 
 	@ParameterizedTest
@@ -118,9 +119,9 @@ class LogCodecTests {
 
 	@Test
 	void emptySnapshotFormatIsStable() {
-		assertThat(HexFormat.of().formatHex(new LockStateMachine().snapshot())).isEqualTo(
-				"8e444c5302" + "ffffffffffffffff" + "ffffffffffffffff" + "0000000000000000".repeat(4) + "00000000"
-						+ "00" + "ffffffffffffffff" + "0000000000000000" + "00000000" + "00000000" + "584b8dd0");
+		assertThat(HexFormat.of().formatHex(new LockStateMachine().snapshot()))
+			.isEqualTo("8e444c5302" + "ffffffffffffffff" + "ffffffffffffffff" + "0000000000000000".repeat(4)
+					+ "00000000" + "00" + "ffffffffffffffff" + "0000000000000000" + "00000000".repeat(3) + "98c0a15e");
 	}
 
 }

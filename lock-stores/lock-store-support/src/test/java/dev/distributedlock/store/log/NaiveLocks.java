@@ -45,6 +45,7 @@ import dev.distributedlock.store.log.LogCommand.Read;
 import dev.distributedlock.store.log.LogCommand.Release;
 import dev.distributedlock.store.log.LogCommand.Renewals;
 import dev.distributedlock.store.log.LogCommand.Revoke;
+import dev.distributedlock.store.log.LogCommand.Shorten;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,8 @@ import org.jspecify.annotations.Nullable;
  * real time, and that no lease may end before that time has passed.
  */
 final class NaiveLocks {
+
+	private static final long RELIED_ON = Long.MAX_VALUE;
 
 	private final List<Hold> holds = new ArrayList<>();
 
@@ -72,6 +75,8 @@ final class NaiveLocks {
 
 	private long real;
 
+	private long clock;
+
 	private long lastToken;
 
 	private int partitions;
@@ -80,8 +85,12 @@ final class NaiveLocks {
 
 	Decisions apply(History.Entry entry) {
 		this.decisions = new Decisions();
+		boolean newLeader = entry.epoch() != this.epoch;
 		pass(entry);
 		endLeases();
+		if (newLeader) {
+			countDowntime();
+		}
 		Numbered command = entry.command();
 		if (command != null && !this.ended.contains(command.session()) && isLatest(command)) {
 			this.decisions.startCommand(command);
@@ -106,6 +115,19 @@ final class NaiveLocks {
 		this.epoch = entry.epoch();
 		this.stamp = Math.max(this.stamp, entry.millis());
 		this.real = entry.real();
+		this.clock = entry.millis();
+	}
+
+	private void countDowntime() {
+		this.holds.stream()
+			.filter((hold) -> hold.endOnClock != RELIED_ON)
+			.sorted(Comparator.comparing((Hold hold) -> hold.attempt.key().value())
+				.thenComparing((hold) -> hold.attempt.owner()))
+			.toList()
+			.forEach((hold) -> {
+				hold.end = Math.min(hold.end, this.now + hold.endOnClock + 5_000 - this.clock);
+				endLeases();
+			});
 	}
 
 	private void endLeases() {
@@ -152,6 +174,7 @@ final class NaiveLocks {
 		else if (command instanceof Renewals renewals) {
 			renewals.renewals().forEach((renewal) -> {
 				Hold hold = holder(renewal.key(), renewal.owner(), renewal.token());
+				rely(renewal.key(), renewal.owner());
 				if (hold != null) {
 					last(hold, renewal.lease().toMillis());
 				}
@@ -165,6 +188,16 @@ final class NaiveLocks {
 				this.waits.removeIf((wait) -> wait.isFor(release.key(), release.owner()));
 			}
 			grantQueued(release.key());
+			this.decisions.add(Response.of(hold != null));
+		}
+		else if (command instanceof Shorten shorten) {
+			Hold hold = holder(shorten.key(), shorten.owner(), LockStore.ANY_GRANT);
+			if (hold != null) {
+				hold.end = Math.min(hold.end, this.now + shorten.rest().toMillis());
+				hold.endOnClock = Math.min(hold.endOnClock, this.clock + shorten.rest().toMillis());
+				// Leaders' clocks may differ by more than the tolerance.
+				hold.promised = 0;
+			}
 			this.decisions.add(Response.of(hold != null));
 		}
 		else if (command instanceof Read read) {
@@ -192,6 +225,7 @@ final class NaiveLocks {
 
 	private AcquireResult attempt(UUID session, AcquireCommand attempt) {
 		LockKey key = attempt.key();
+		rely(key, attempt.owner());
 		Hold held = holder(key, attempt.owner(), LockStore.ANY_GRANT);
 		if (held == null && attempt.waiting()) {
 			Wait wait = waiter(key, attempt.owner());
@@ -242,6 +276,13 @@ final class NaiveLocks {
 		last(hold, lease);
 		this.holds.add(hold);
 		return hold;
+	}
+
+	private void rely(LockKey key, String owner) {
+		Hold hold = holder(key, owner, LockStore.ANY_GRANT);
+		if (hold != null) {
+			hold.endOnClock = RELIED_ON;
+		}
 	}
 
 	private void last(Hold hold, long lease) {
@@ -351,6 +392,8 @@ final class NaiveLocks {
 		private long end;
 
 		private long promised;
+
+		private long endOnClock = RELIED_ON;
 
 		private Hold(AcquireCommand attempt, UUID session, long token, long lastToken, long since) {
 			this.attempt = attempt;
