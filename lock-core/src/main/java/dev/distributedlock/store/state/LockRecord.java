@@ -55,6 +55,10 @@ public final class LockRecord {
 	 *
 	 * Tokens only increase: the first token of a grant is larger than all earlier ones and
 	 * not below the clock, so the record of a free lock can be removed.
+	 *
+	 * Versions: on Kafka, RabbitMQ and Raft, every instance repeats these decisions, and two
+	 * that decide differently grant one lock twice. A change of a decision in this package
+	 * must therefore raise LogCodec.VERSION, which StableDecisionsTests enforces.
 	 */
 
 	/** The maximum lease of a grant to a waiter until it is renewed, in microseconds. */

@@ -260,6 +260,24 @@ class LogLockStoreTests {
 		assertThat(await(store.release(KEY, "a"))).isTrue();
 	}
 
+	/** A lock that two releases look for in different partitions has two holders. */
+	@Test
+	void partitionsOfKeysNeverChange() {
+		List<Object> partitions = new ArrayList<>();
+		ReplicatedLog whole = this.log.instanceFor(7);
+		ReplicatedLog observed = (ReplicatedLog) Proxy.newProxyInstance(getClass().getClassLoader(),
+				new Class<?>[] { ReplicatedLog.class }, (proxy, method, arguments) -> {
+					if (method.getName().equals("append") && !LogCodec.isHeader((byte[]) arguments[1])) {
+						partitions.add(arguments[0]);
+					}
+					return method.invoke(whole, arguments);
+				});
+		LogLockStore store = new LogLockStore("log", observed, Duration.ofSeconds(10));
+		this.opened.add(store);
+		List.of("a", "b", "größe", "日本").forEach((id) -> await(store.release(LockKey.of("orders", id), "a")));
+		assertThat(partitions).containsExactly(3, 6, 6, 3);
+	}
+
 	/** Returns the log, of which one partition accepts no records. */
 	private ReplicatedLog logWithout(AtomicInteger partition) {
 		ReplicatedLog whole = this.log.instance();
