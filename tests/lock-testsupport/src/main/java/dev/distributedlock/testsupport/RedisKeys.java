@@ -115,4 +115,16 @@ public final class RedisKeys implements AfterEachCallback {
 		assertNoSubscription(RedisServer.shared());
 	}
 
+	/**
+	 * Marks all locks with the prefix as written in the next format.
+	 * @param server the server
+	 */
+	public void raiseFormats(RedisServer server) {
+		on(server).stream().filter((name) -> name.contains("}:lock:")).forEach((name) -> server.send("EVAL", """
+				if redis.call('TYPE', KEYS[1]).ok == 'hash' then
+					return redis.call('HSET', KEYS[1], '', string.sub(redis.call('HGET', KEYS[1], ''), 1, -2) .. '2')
+				end
+				return redis.call('SETRANGE', KEYS[1], redis.call('STRLEN', KEYS[1]) - 1, '2')""", "1", name));
+	}
+
 }

@@ -18,6 +18,7 @@ package dev.distributedlock.store.cassandra;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.Row;
@@ -29,6 +30,7 @@ import dev.distributedlock.store.record.RecordStore;
 import dev.distributedlock.store.tck.LossyConnection;
 import dev.distributedlock.store.tck.RecordStoreContract;
 import dev.distributedlock.testsupport.CassandraServer;
+import dev.distributedlock.testsupport.RecordLayoutContract;
 import dev.distributedlock.testsupport.TcpProxy;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -42,7 +44,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs the store contract tests on a real server.
  */
 @Tag("proof")
-class CassandraLockStoreIntegrationTests extends RecordStoreContract {
+class CassandraLockStoreIntegrationTests extends RecordStoreContract implements RecordLayoutContract {
 
 	private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -95,6 +97,34 @@ class CassandraLockStoreIntegrationTests extends RecordStoreContract {
 	@Override
 	protected RecordStore openUnreachable() {
 		return new CassandraRecords(closed, OPTIONS);
+	}
+
+	@Override
+	public Map<String, String> sample() {
+		return Map.of("orders:ä/1", """
+				{"name": "orders:ä/1", "value": "a value", "version": 1700000000000}""");
+	}
+
+	@Override
+	public Map<String, String> sampleOfFreeLock() {
+		return Map.of("orders:ä/1", """
+				{"name": "orders:ä/1", "value": null, "version": 1700000000000}""");
+	}
+
+	@Override
+	public Map<String, String> readFromServer() {
+		String json = session.execute("SELECT JSON * FROM distributed_lock WHERE name = 'orders:ä/1'")
+			.one()
+			.getString(0);
+		return Map.of("orders:ä/1", json.replaceFirst("\\d{13}", "1700000000000"));
+	}
+
+	@Override
+	public void writeToServer(Map<String, String> sample) {
+		sample.forEach((name, json) -> {
+			session.execute("DELETE FROM distributed_lock WHERE name = ? IF EXISTS", name);
+			session.execute("INSERT INTO distributed_lock JSON ? IF NOT EXISTS", json);
+		});
 	}
 
 	/** The first write after the restore is the grant, as with an old backup. */

@@ -18,7 +18,9 @@ package dev.distributedlock.store.consul;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
+import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
@@ -28,6 +30,7 @@ import dev.distributedlock.store.tck.LossyConnection;
 import dev.distributedlock.store.tck.RecordStoreContract;
 import dev.distributedlock.store.tck.WaitingRoomContract;
 import dev.distributedlock.testsupport.ConsulServer;
+import dev.distributedlock.testsupport.RecordLayoutContract;
 import dev.distributedlock.testsupport.TcpProxy;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
@@ -40,7 +43,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Runs the store contract tests on a single server.
  */
 class ConsulLockStoreIntegrationTests extends RecordStoreContract
-		implements WaitingRoomContract, BatchedWritesContract {
+		implements WaitingRoomContract, BatchedWritesContract, RecordLayoutContract {
 
 	private final String prefix = "t-" + UUID.randomUUID();
 
@@ -68,6 +71,28 @@ class ConsulLockStoreIntegrationTests extends RecordStoreContract
 	@Override
 	protected RecordStore openUnreachable() {
 		return open("http://127.0.0.1:1", this.prefix);
+	}
+
+	@Override
+	public Map<String, String> sample() {
+		String room = "/waiters/orders,=c3=a4=2f1/";
+		return Map.of("/locks/orders,=c3=a4=2f1", "a value", room + "open", "", room + "ticket/o=2f1", "a ticket",
+				room + "for/a1", "a value");
+	}
+
+	@Override
+	public Map<String, String> readFromServer() {
+		ConsulKeys keys = new ConsulKeys(ConsulServer.SHARED.url());
+		return keys.of(this.prefix)
+			.stream()
+			.collect(Collectors.toMap((name) -> name.substring(this.prefix.length()),
+					(name) -> keys.call("GET", "/v1/kv/" + name + "?raw", "").body()));
+	}
+
+	@Override
+	public void writeToServer(Map<String, String> sample) {
+		ConsulKeys keys = new ConsulKeys(ConsulServer.SHARED.url());
+		sample.forEach((name, value) -> keys.call("PUT", "/v1/kv/" + this.prefix + name, value));
 	}
 
 	@Test

@@ -18,7 +18,9 @@ package dev.distributedlock.store.etcd;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.distributedlock.LockStoreException;
@@ -34,9 +36,11 @@ import dev.distributedlock.store.tck.LossyConnection;
 import dev.distributedlock.store.tck.RecordStoreContract;
 import dev.distributedlock.store.tck.WaitingRoomContract;
 import dev.distributedlock.testsupport.EtcdServer;
+import dev.distributedlock.testsupport.RecordLayoutContract;
 import dev.distributedlock.testsupport.TcpProxy;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.options.GetOption;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -47,7 +51,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Runs the store contract tests on a single server.
  */
-class EtcdLockStoreIntegrationTests extends RecordStoreContract implements WaitingRoomContract, BatchedWritesContract {
+class EtcdLockStoreIntegrationTests extends RecordStoreContract
+		implements WaitingRoomContract, BatchedWritesContract, RecordLayoutContract {
 
 	private static Client one;
 
@@ -90,6 +95,31 @@ class EtcdLockStoreIntegrationTests extends RecordStoreContract implements Waiti
 	@Override
 	protected RecordStore openUnreachable() {
 		return new EtcdRecords(orphan, this.prefix);
+	}
+
+	@Override
+	public Map<String, String> sample() {
+		String room = "/waiters/orders:%c3%a4%2f1/";
+		return Map.of("/locks/orders:ä/1", "a value", room + "open", "", room + "ticket/o%2f1", "a ticket",
+				room + "for/a1", "a value");
+	}
+
+	@Override
+	public Map<String, String> readFromServer() {
+		return await(one.getKVClient().get(utf8(this.prefix), GetOption.builder().isPrefix(true).build())).getKvs()
+			.stream()
+			.collect(Collectors.toMap(
+					(pair) -> pair.getKey().toString(StandardCharsets.UTF_8).substring(this.prefix.length()),
+					(pair) -> pair.getValue().toString(StandardCharsets.UTF_8)));
+	}
+
+	@Override
+	public void writeToServer(Map<String, String> sample) {
+		sample.forEach((name, value) -> await(one.getKVClient().put(utf8(this.prefix + name), utf8(value))));
+	}
+
+	private static ByteSequence utf8(String text) {
+		return ByteSequence.from(text, StandardCharsets.UTF_8);
 	}
 
 	@Test

@@ -35,6 +35,8 @@ import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.log.EntrySender;
+import dev.distributedlock.store.log.ReplicatedLog;
+import dev.distributedlock.testsupport.LogVersionContract;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -53,7 +55,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * Tests topics, snapshots and their failure modes, on a real broker.
  */
 @ExtendWith(OutputCaptureExtension.class)
-class KafkaLogIntegrationTests {
+class KafkaLogIntegrationTests implements LogVersionContract {
 
 	private static final Duration PATIENCE = Duration.ofMinutes(3);
 
@@ -81,6 +83,11 @@ class KafkaLogIntegrationTests {
 	@AfterEach
 	void close() {
 		this.opened.forEach(KafkaLockStore::close);
+	}
+
+	@Override
+	public ReplicatedLog openLog(int instance) {
+		return new KafkaLog(this.broker.clients(), options(1).creatingTopics(1), Ticker.system());
 	}
 
 	@Test

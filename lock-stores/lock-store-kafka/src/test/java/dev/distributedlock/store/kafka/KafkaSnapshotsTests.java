@@ -16,6 +16,7 @@
 package dev.distributedlock.store.kafka;
 
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -60,6 +61,20 @@ class KafkaSnapshotsTests {
 			third.answer().complete(null);
 			assertThat(next().message().value()).as("the previous ones are removed").isNull();
 			assertThat(next().message().value()).isNull();
+		}
+	}
+
+	/** An instance that does not recognize a snapshot cannot check its version. */
+	@Test
+	void sampleOfAPartIsWrittenInTheSameWay() throws InterruptedException {
+		try (EntrySender<ProducerRecord<byte[], byte[]>> sender = new EntrySender<>("Kafka", new Client(),
+				Ticker.system(), PATIENCE)) {
+			sender.open();
+			new KafkaSnapshots("snapshots", sender).save(new Uuid(1, 2), 3, 70, new byte[] { 9 });
+			ProducerRecord<byte[], byte[]> part = next().message();
+			assertThat(part.key()).asString().isEqualTo("3:70:0:1");
+			assertThat(HexFormat.of().formatHex(part.value()))
+				.isEqualTo("0000000000000001" + "0000000000000002" + "09");
 		}
 	}
 

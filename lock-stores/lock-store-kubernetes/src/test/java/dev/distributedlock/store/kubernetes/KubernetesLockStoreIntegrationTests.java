@@ -16,12 +16,18 @@
 package dev.distributedlock.store.kubernetes;
 
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import dev.distributedlock.store.record.RecordStore;
 import dev.distributedlock.store.tck.LossyConnection;
 import dev.distributedlock.store.tck.RecordStoreContract;
 import dev.distributedlock.testsupport.KubernetesServer;
+import dev.distributedlock.testsupport.RecordLayoutContract;
 import dev.distributedlock.testsupport.TcpProxy;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +37,9 @@ import org.junit.jupiter.api.Test;
  * Runs the store contract tests as a service account with the Role from the guide.
  */
 @SuppressWarnings("NullAway.Init")
-class KubernetesLockStoreIntegrationTests extends RecordStoreContract {
+class KubernetesLockStoreIntegrationTests extends RecordStoreContract implements RecordLayoutContract {
+
+	private static final Pattern FIELD = Pattern.compile("\"([^\"]*)\":\"([^\"]*)\"");
 
 	private static int port;
 
@@ -66,6 +74,41 @@ class KubernetesLockStoreIntegrationTests extends RecordStoreContract {
 	@Override
 	protected RecordStore openUnreachable() {
 		return account.records(1, this.prefix);
+	}
+
+	/** {@link LeasesIntegrationTests#nameOfALeaseNeverChanges} pins the name. */
+	@Override
+	public Map<String, String> sample() {
+		return Map.of("labels distributedlock.dev/prefix", this.prefix, "labels distributedlock.dev/name", "",
+				"annotations distributedlock.dev/name", "", "annotations distributedlock.dev/encoded-key",
+				"b3JkZXJzOsOkLzE=", "annotations distributedlock.dev/record", "a value",
+				"annotations distributedlock.dev/previous-version", "0");
+	}
+
+	@Override
+	public Map<String, String> readFromServer() {
+		String lease = KubernetesServer.SHARED.cluster()
+			.call("GET", account.leases(this.prefix).path(SAMPLE_KEY), "")
+			.body();
+		Map<String, String> fields = new HashMap<>();
+		for (String part : List.of("labels", "annotations")) {
+			Matcher object = Pattern.compile('"' + part + "\":\\{([^}]*)}").matcher(lease);
+			FIELD.matcher(object.find() ? object.group(1) : "")
+				.results()
+				.forEach((field) -> fields.put(part + ' ' + field.group(1), field.group(2)));
+		}
+		return fields;
+	}
+
+	@Override
+	public void writeToServer(Map<String, String> sample) {
+		Leases leases = account.leases(this.prefix);
+		Map<String, Map<String, String>> parts = new HashMap<>();
+		sample.forEach((name, value) -> parts.computeIfAbsent(name.split(" ", -1)[0], (part) -> new HashMap<>())
+			.put(name.split(" ", -1)[1], value));
+		Map<String, Object> metadata = new HashMap<>(parts);
+		metadata.put("name", leases.name(SAMPLE_KEY));
+		KubernetesServer.SHARED.cluster().create(leases.path(), Json.write(Map.of("metadata", metadata)));
 	}
 
 	/** Its 7 000 writes take as long as all other tests together. */

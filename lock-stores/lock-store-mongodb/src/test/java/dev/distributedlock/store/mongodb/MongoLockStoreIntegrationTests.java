@@ -19,6 +19,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -47,10 +48,13 @@ import dev.distributedlock.store.tck.LossyConnection;
 import dev.distributedlock.store.tck.RecordStoreContract;
 import dev.distributedlock.store.tck.WaitingRoomContract;
 import dev.distributedlock.testsupport.MongoServer;
+import dev.distributedlock.testsupport.RecordLayoutContract;
 import dev.distributedlock.testsupport.TcpProxy;
 import org.awaitility.Awaitility;
 import org.bson.BsonBoolean;
 import org.bson.Document;
+import org.bson.json.JsonMode;
+import org.bson.json.JsonWriterSettings;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -62,7 +66,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Runs the store contract tests on a replica set of one server.
  */
-class MongoLockStoreIntegrationTests extends RecordStoreContract implements WaitingRoomContract, BatchedWritesContract {
+class MongoLockStoreIntegrationTests extends RecordStoreContract
+		implements WaitingRoomContract, BatchedWritesContract, RecordLayoutContract {
 
 	private static final String COLLECTION = MongoLockStore.DEFAULT_COLLECTION;
 
@@ -112,6 +117,40 @@ class MongoLockStoreIntegrationTests extends RecordStoreContract implements Wait
 	@Override
 	protected RecordStore openUnreachable() {
 		return new MongoRecords(nowhere.getDatabase("contract"), COLLECTION, Duration.ofSeconds(1));
+	}
+
+	@Override
+	public Map<String, String> sample() {
+		return Map.of("orders:ä/1", """
+				{"notified": ["a1"], "room": [{"owner": "o%2f1", "version": {"$numberLong": "1700000000000"}, \
+				"value": "a ticket"}], "value": "a value", "version": {"$numberLong": "1700000000000"}, \
+				"write": {"$oid": "0123456789abcdef01234567"}}""");
+	}
+
+	@Override
+	public Map<String, String> sampleOfFreeLock() {
+		return Map.of("orders:ä/1",
+				"""
+						{"freeSince": {"$date": {"$numberLong": "1700000000000"}}, "version": {"$numberLong": "1700000000000"}, \
+						"write": {"$oid": "0123456789abcdef01234567"}}""");
+	}
+
+	@Override
+	public Map<String, String> readFromServer() {
+		JsonWriterSettings withTypes = JsonWriterSettings.builder().outputMode(JsonMode.EXTENDED).build();
+		Map<String, String> found = new TreeMap<>();
+		this.database.getCollection("distributed_lock")
+			.find()
+			.forEach((document) -> found.put((String) document.remove("_id"),
+					new Document(new TreeMap<>(document)).toJson(withTypes)
+						.replaceAll("\"\\d{13}\"", "\"1700000000000\"")
+						.replaceAll("\\p{XDigit}{24}", "0123456789abcdef01234567")));
+		return found;
+	}
+
+	@Override
+	public void writeToServer(Map<String, String> sample) {
+		sample.forEach((id, json) -> this.documents.insertOne(Document.parse(json).append("_id", id)));
 	}
 
 	@Test

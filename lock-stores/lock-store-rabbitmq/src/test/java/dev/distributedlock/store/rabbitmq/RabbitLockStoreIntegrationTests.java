@@ -22,7 +22,9 @@ import java.util.UUID;
 
 import com.rabbitmq.stream.Environment;
 import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.log.ReplicatedLog;
 import dev.distributedlock.store.tck.LogLockStoreContract;
+import dev.distributedlock.testsupport.LogVersionContract;
 import dev.distributedlock.testsupport.RabbitServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -33,13 +35,15 @@ import org.junit.jupiter.api.Test;
  * Runs the store contract tests on a real server. All tests share one stream, and locks
  * that a test leaves behind are revoked afterward.
  */
-class RabbitLockStoreIntegrationTests extends LogLockStoreContract {
+class RabbitLockStoreIntegrationTests extends LogLockStoreContract implements LogVersionContract {
 
 	private static final RabbitLockStoreOptions OPTIONS = RabbitLockStoreOptions.defaults()
 		.withStream("contract-" + UUID.randomUUID())
 		.withResponseTimeout(Duration.ofSeconds(50));
 
 	private static final List<RabbitLockStore> INSTANCES = new ArrayList<>();
+
+	private final String emptyStream = "versions-" + UUID.randomUUID();
 
 	@BeforeAll
 	static void start() {
@@ -92,6 +96,12 @@ class RabbitLockStoreIntegrationTests extends LogLockStoreContract {
 				OPTIONS.withResponseTimeout(Duration.ofSeconds(2)));
 		INSTANCES.add(store);
 		return store;
+	}
+
+	@Override
+	public ReplicatedLog openLog(int instance) {
+		return new StreamLog(Environment.builder().uri(RabbitServer.SHARED.url()),
+				OPTIONS.withStream(this.emptyStream));
 	}
 
 }

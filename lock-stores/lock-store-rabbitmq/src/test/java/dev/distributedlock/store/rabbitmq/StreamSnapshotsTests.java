@@ -16,6 +16,7 @@
 package dev.distributedlock.store.rabbitmq;
 
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 
 import dev.distributedlock.store.rabbitmq.StreamSnapshots.Parts;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,15 @@ class StreamSnapshotsTests {
 		// RabbitMQ may store a part twice.
 		parts.add(part(100, 1, 2));
 		assertThat(parts.newest()).satisfies((newest) -> assertThat(newest.mark().position()).isEqualTo(200));
+	}
+
+	/** An instance that does not recognize a snapshot cannot check its version. */
+	@Test
+	void sampleOfAPartIsRead() {
+		StreamSnapshots.Parts parts = new StreamSnapshots.Parts((mark) -> false);
+		parts.add(HexFormat.of().parseHex("0000000000000007" + "0000000000000008" + "00000000" + "00000001" + "09"));
+		assertThat(parts.newest().mark()).isEqualTo(new Mark(7, 8));
+		assertThat(parts.newest().state()).containsExactly(9);
 	}
 
 	private static byte[] part(long position, int index, int count) {

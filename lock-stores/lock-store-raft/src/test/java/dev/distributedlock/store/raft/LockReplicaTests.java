@@ -17,16 +17,24 @@ package dev.distributedlock.store.raft;
 
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.HexFormat;
 
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.log.ReplicatedLog.Follower;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link LockReplica}, without a server.
@@ -50,6 +58,21 @@ class LockReplicaTests {
 		assertThatIllegalStateException()
 			.isThrownBy(() -> this.replica.notifyLogFailed(new IOException("No space left on device"), null));
 		assertThat(this.follower.failure).hasMessageContaining("No space left on device");
+	}
+
+	/** A peer that does not recognize an entry cannot check its version. */
+	@Test
+	void sampleOfAStampedEntryIsRead() {
+		Follower reader = mock(Follower.class);
+		TransactionContext committed = mock(TransactionContext.class);
+		given(committed.getLogEntry()).willReturn(LogEntryProto.newBuilder()
+			.setTerm(2)
+			.setIndex(7)
+			.setStateMachineLogEntry(StateMachineLogEntryProto.newBuilder()
+				.setLogData(ByteString.copyFrom(HexFormat.of().parseHex("0000000000000100" + "09"))))
+			.build());
+		new LockReplica(reader, InstantSource.system()).applyTransaction(committed);
+		then(reader).should().apply(7, 2, 256, new byte[] { 9 });
 	}
 
 	private static final class FullHeap implements Follower {

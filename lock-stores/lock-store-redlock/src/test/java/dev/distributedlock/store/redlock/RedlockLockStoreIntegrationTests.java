@@ -41,6 +41,7 @@ import dev.distributedlock.store.tck.LockStoreContract;
 import dev.distributedlock.store.tck.SharedGrantsContract;
 import dev.distributedlock.store.tck.StoreProbeContract;
 import dev.distributedlock.store.tck.StoreView;
+import dev.distributedlock.testsupport.LaterFormatContract;
 import dev.distributedlock.testsupport.RedisKeys;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -56,7 +57,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * The contract on five Redis servers, two of which are down.
  */
 class RedlockLockStoreIntegrationTests extends LockStoreContract
-		implements SharedGrantsContract, HolderLookupContract, StoreProbeContract {
+		implements SharedGrantsContract, HolderLookupContract, StoreProbeContract, LaterFormatContract {
 
 	private static final List<Integer> RUNNING = List.of(0, 2, 3);
 
@@ -134,6 +135,28 @@ class RedlockLockStoreIntegrationTests extends LockStoreContract
 	public ConditionFactory eventually(String condition) {
 		return super.eventually(condition)
 			.ignoreExceptionsMatching((ex) -> ex instanceof LockStoreException failure && failure.isRetryable());
+	}
+
+	@Override
+	public void rewriteInLaterFormat(LockKey key) {
+		RUNNING.forEach((server) -> new RedisKeys(this.prefix).raiseFormats(servers.get(server)));
+	}
+
+	/** Each server has the format of the Redis store, and no keys for a recovery. */
+	@Test
+	void sampleOfAVoteIsWrittenInTheSameWayAndRead() {
+		String name = this.prefix + ":{b09}:lock:orders:ä/1";
+		String sample = "owner:1\n1700000000000000\n1700000000000000\n1700000000000000\n\ninstance-1\n1";
+		LockKey key = LockKey.of("orders", "ä/1");
+		acquire(key, "owner", LONG);
+		for (int server : RUNNING) {
+			assertThat(names(server)).containsExactlyInAnyOrder(name, this.prefix + ":{b09}:token");
+			assertThat(String.valueOf(servers.get(server).send("GET", name)).replaceAll("\\d{16}", "1700000000000000"))
+				.as("Instances of two releases would not exclude each other")
+				.isEqualTo(sample);
+			servers.get(server).send("SET", name, sample.replace("instance-1", "sample"), "PX", "60000");
+		}
+		assertThat(await(otherInstance().holder(key)).orElseThrow().instance()).isEqualTo("sample");
 	}
 
 	@Test

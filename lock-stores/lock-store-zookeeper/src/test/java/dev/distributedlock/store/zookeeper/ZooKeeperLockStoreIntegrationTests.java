@@ -15,6 +15,10 @@
  */
 package dev.distributedlock.store.zookeeper;
 
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 
 import dev.distributedlock.LockKey;
@@ -26,11 +30,13 @@ import dev.distributedlock.store.tck.BatchedWritesContract;
 import dev.distributedlock.store.tck.LossyConnection;
 import dev.distributedlock.store.tck.RecordStoreContract;
 import dev.distributedlock.store.tck.WaitingRoomContract;
+import dev.distributedlock.testsupport.RecordLayoutContract;
 import dev.distributedlock.testsupport.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
 import org.apache.curator.test.TestingServer;
+import org.apache.zookeeper.ZKUtil;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -41,7 +47,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs the store contract tests on a single server.
  */
 class ZooKeeperLockStoreIntegrationTests extends RecordStoreContract
-		implements WaitingRoomContract, BatchedWritesContract {
+		implements WaitingRoomContract, BatchedWritesContract, RecordLayoutContract {
 
 	private static TestingServer server;
 
@@ -85,6 +91,35 @@ class ZooKeeperLockStoreIntegrationTests extends RecordStoreContract
 	@Override
 	protected RecordStore openUnreachable() {
 		return new ZooKeeperRecords(orphan, this.prefix);
+	}
+
+	/** A notification is a node that is created and deleted in one transaction. */
+	@Override
+	public Map<String, String> sample() {
+		String lock = "/locks/orders:%c3%a4%2f1";
+		return Map.of(lock, "c0ffee\na value", lock + "/c0ffee", "", lock + "/room", "",
+				lock + "/room/o%2f1.0000000000", "a ticket");
+	}
+
+	@Override
+	public Map<String, String> readFromServer() throws Exception {
+		Map<String, String> nodes = new TreeMap<>();
+		List<String> paths = ZKUtil.listSubTreeBFS(two.getZookeeperClient().getZooKeeper(), this.prefix + "/locks");
+		for (String path : paths.subList(1, paths.size())) {
+			String data = new String(two.getData().forPath(path), StandardCharsets.UTF_8);
+			nodes.put(path.substring(this.prefix.length()).replaceFirst("/\\p{XDigit}+$", "/c0ffee"),
+					data.replaceFirst("^\\p{XDigit}+\n", "c0ffee\n"));
+		}
+		return nodes;
+	}
+
+	@Override
+	public void writeToServer(Map<String, String> sample) throws Exception {
+		for (Map.Entry<String, String> node : new TreeMap<>(sample).entrySet()) {
+			two.create()
+				.creatingParentsIfNeeded()
+				.forPath(this.prefix + node.getKey(), node.getValue().getBytes(StandardCharsets.UTF_8));
+		}
 	}
 
 	@Test
