@@ -15,6 +15,10 @@ local function reclaim(lock, counter, owner, first, last, lease, instance, maxHo
 	-- include sharing
 	local now = time()
 	look(redis.pcall('GET', lock), now)
+	-- A record in a later format may be a later claim.
+	if single then
+		parse(single)
+	end
 	local record = single and string.sub(single, 1, #owner + 1) == owner .. '\n' and single or grantOf(owner)
 	local present = record and string.match(record, '^[^\n]*\n(%d+)') == first
 	-- A mere copy that has a later token also has this grant. So this server has granted something without

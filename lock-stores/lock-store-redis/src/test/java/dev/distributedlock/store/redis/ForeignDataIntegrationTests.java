@@ -16,6 +16,7 @@
 package dev.distributedlock.store.redis;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
@@ -27,7 +28,9 @@ import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.RedisServer;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -98,6 +101,23 @@ class ForeignDataIntegrationTests {
 		server.send("SET", this.keys.lock(REQUEST.key()), "owner\n1\n2\n3\n\ninstance\nmore\n2");
 		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> this.registry.acquire(REQUEST))
 			.withMessageContainingAll("LOCKFORMAT 2", "upgrade this instance");
+	}
+
+	/** That holder may have reclaimed a later grant, which this version cannot see. */
+	@Test
+	void reclaimDoesNotReplaceALockOfALaterFormat() {
+		String key = this.keys.lock(REQUEST.key());
+		String later = "anything\n2";
+		assertThat(attempt("earlier", 1)).isInstanceOf(Acquired.class);
+		// The gate of a replica that has become the master.
+		server.send("MSET", key, later, this.keys.roster(0).get(0), "copy");
+		assertThat(Awaitility.await()
+			.atMost(Duration.ofSeconds(60))
+			.ignoreExceptions()
+			.until(() -> join(this.store.renew(REQUEST.key(), "earlier", LockStore.ANY_GRANT, Duration.ofMinutes(1))),
+					Objects::nonNull))
+			.isFalse();
+		assertThat(server.send("GET", key)).isEqualTo(later);
 	}
 
 	/** Tokens could not rise from there. */

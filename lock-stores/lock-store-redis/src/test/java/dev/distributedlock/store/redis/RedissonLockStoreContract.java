@@ -32,6 +32,7 @@ import dev.distributedlock.store.tck.LockStoreContract;
 import dev.distributedlock.store.tck.SharedQueueContract;
 import dev.distributedlock.store.tck.StoreProbeContract;
 import dev.distributedlock.store.tck.StoreView;
+import dev.distributedlock.testsupport.LaterFormatContract;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -41,8 +42,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The contract on a real Redis.
  */
-abstract class RedissonLockStoreContract extends LockStoreContract
-		implements SharedQueueContract, HolderLookupContract, AdministrationContract, StoreProbeContract {
+abstract class RedissonLockStoreContract extends LockStoreContract implements SharedQueueContract, HolderLookupContract,
+		AdministrationContract, StoreProbeContract, LaterFormatContract {
 
 	private final RedisStand stand;
 
@@ -105,6 +106,11 @@ abstract class RedissonLockStoreContract extends LockStoreContract
 	@Override
 	public LockStore unreachable() {
 		return this.orphan.apply(this.prefix);
+	}
+
+	@Override
+	public void rewriteInLaterFormat(LockKey key) {
+		this.stand.servers().forEach(new dev.distributedlock.testsupport.RedisKeys(this.prefix)::raiseFormats);
 	}
 
 	@Test
