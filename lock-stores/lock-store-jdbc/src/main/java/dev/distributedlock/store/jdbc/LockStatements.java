@@ -145,7 +145,9 @@ final class LockStatements {
 	String unused(long idle) {
 		String before = this.dialect.now() + "-" + idle;
 		// Earlier versions write 0 while several holders share the lock.
-		return "(state is null or held_until>0) and held_until<" + before + " and last_token<" + before;
+		// A later format may keep its leases elsewhere.
+		return "(state is null or held_until>0 and (state like '1_H%' or state like '1_W%')) and held_until<" + before
+				+ " and last_token<" + before;
 	}
 
 	/**

@@ -15,11 +15,19 @@
  */
 package dev.distributedlock.store.jdbc;
 
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockRequest;
 import dev.distributedlock.StoredLock;
+import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.tck.AdministrationContract;
 import dev.distributedlock.store.tck.HolderLookupContract;
@@ -28,6 +36,7 @@ import dev.distributedlock.store.tck.SharedQueueContract;
 import dev.distributedlock.store.tck.SilentWaitersContract;
 import dev.distributedlock.store.tck.StoreProbeContract;
 import dev.distributedlock.store.tck.StoreView;
+import dev.distributedlock.testsupport.LaterFormatContract;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +46,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The contract on a real database.
  */
 abstract class JdbcLockStoreContract extends LockStoreContract implements SharedQueueContract, SilentWaitersContract,
-		HolderLookupContract, AdministrationContract, StoreProbeContract {
+		HolderLookupContract, AdministrationContract, StoreProbeContract, LaterFormatContract {
+
+	private static final String SAMPLE_ID = "d11aef3978d13fbe69e9c4020835067b46b0910c768942d08735dbf250f5c864";
 
 	private final String table = Database.newTable();
 
@@ -94,6 +105,57 @@ abstract class JdbcLockStoreContract extends LockStoreContract implements Shared
 	@Override
 	public LockStore unreachable() {
 		return new JdbcLockStore(this.nowhere, options().dialect(this.dialect.id()).build());
+	}
+
+	/** A later format may keep its holders and their leases in the state alone. */
+	@Override
+	public void rewriteInLaterFormat(LockKey key) {
+		Database.execute(this.dataSource, "update " + this.table + " set state='2\nH\tlater\n',owner=null,held_until=1,"
+				+ "last_token=1,version=version+1 where id='" + NameCodec.id(key) + "'");
+	}
+
+	@Test
+	void rowInALaterFormatIsNotPurged() throws SQLException {
+		LockKey key = newKey();
+		acquire(key, newOwner(), LONG);
+		rewriteInLaterFormat(key);
+		try (Connection connection = this.dataSource.getConnection()) {
+			assertThat(new BatchRows(this.first.table(), this.first.lockRows()).purge(connection, Duration.ZERO,
+					LockTable.BEGIN, "g"))
+				.isZero();
+		}
+	}
+
+	/**
+	 * {@link RowCodecTests} has samples for what statements do not compute themselves.
+	 */
+	@Test
+	void sampleIsWrittenInTheSameWayAndRead() throws SQLException {
+		LockKey key = LockKey.of("orders", "ä/1");
+		await(this.first.acquire(new AcquireCommand(key, "one", "pod ä", LONG, false, 3, 1)));
+		await(this.second.acquire(new AcquireCommand(key, "two", "pod 2", LONG, true, 4, LockRequest.SHARED)));
+		String state = "1\nW\ttwo\tpod 2\tADDRESS\t60000000\t4\t2147483647\tTIME\n";
+		try (Connection connection = this.dataSource.getConnection();
+				Statement statement = connection.createStatement();
+				ResultSet row = statement.executeQuery("select id,lock_name,owner,instance,last_token-first_token,"
+						+ "held_until-held_since,state from " + this.table)) {
+			assertThat(row.next()).isTrue();
+			assertThat(List.of(row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getLong(5),
+					row.getLong(6) / 1_000_000,
+					row.getString(7).replaceFirst("(pod 2\t)[^\t]*", "$1ADDRESS").replaceFirst("\\d{16}\n", "TIME\n")))
+				.as("%s", RowCodecTests.FORMAT_IS_FIXED)
+				.isEqualTo(List.of(SAMPLE_ID, "orders:%C3%A4/1", "one", "pod %C3%A4", 2L, 60L, state));
+		}
+		Database.execute(this.dataSource, "delete from " + this.table);
+		Database.execute(this.dataSource,
+				"insert into " + this.table + "(id,lock_name,version,owner,instance,first_token,last_token,held_since,"
+						+ "held_until,state) values('" + SAMPLE_ID + "','orders:%C3%A4/1',9,'one','pod %C3%A4',5,7,1,"
+						+ "9000000000000000,'" + state.replace("TIME", "9000000000000000") + "')");
+		assertThat(await(this.first.list(key, 1))).singleElement().satisfies((lock) -> {
+			assertThat(lock.holders()).map(LockHolder::instance).containsExactly("pod ä");
+			assertThat(lock.waiters()).containsExactly("pod 2");
+		});
+		assertThat(await(this.first.renew(key, "one", 5, LONG))).isTrue();
 	}
 
 	@Test

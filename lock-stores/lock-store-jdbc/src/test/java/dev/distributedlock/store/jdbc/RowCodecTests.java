@@ -17,17 +17,29 @@ package dev.distributedlock.store.jdbc;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockRequest;
 import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.state.LockRecord;
+import dev.distributedlock.store.state.RecordDecision.Granted;
+import dev.distributedlock.store.state.RecordHolder;
 import dev.distributedlock.store.state.RecordTime;
+import dev.distributedlock.store.state.RecordWaiter;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.mock;
 
 class RowCodecTests {
+
+	static final String FORMAT_IS_FIXED = "Instances of two releases share the rows. Revert the change, or raise "
+			+ "RowCodec.VERSION and state in CHANGELOG.md how to upgrade";
 
 	private static final String ODD = "tab\there, line\nthere, 100%, \uD83D\uDD12";
 
@@ -91,6 +103,39 @@ class RowCodecTests {
 		assertThat(row.owner()).isNull();
 		assertThat(row.state()).isNull();
 		assertThat(row.lastToken()).isEqualTo(this.lock.lastToken());
+	}
+
+	@Test
+	void samplesAreWrittenInTheSameWayAndRead() {
+		List<RecordWaiter> waiters = List.of(new RecordWaiter("w", "pod ä", "channel", 30, 4, 1, 150));
+		Map<LockRow, List<RecordHolder>> samples = Map.of(
+				new LockRow(7, "h", "pod%09%25", 11, 12, 100, 200, "1\nW\tw\tpod %C3%A4\tchannel\t30\t4\t1\t150\n"),
+				List.of(new RecordHolder("h", "pod\t%", "", 11, 12, 100, 200, 1)),
+				new LockRow(7, null, null, 12, 12, 0, 300, """
+						1
+						H\ta\tpod\tone\t9\t10\t100\t300\t5
+						H\tb\tpod\ttwo\t11\t12\t110\t200\t2147483647
+						W\tw\tpod %C3%A4\tchannel\t30\t4\t1\t150
+						"""), List.of(new RecordHolder("a", "pod", "one", 9, 10, 100, 300, 5),
+						new RecordHolder("b", "pod", "two", 11, 12, 110, 200, LockRequest.SHARED)));
+		samples.forEach((row, holders) -> {
+			assertThat(RowCodec.row(new LockRecord(holders, waiters, 12), 7)).as(FORMAT_IS_FIXED).isEqualTo(row);
+			assertThat(RowCodec.record(row)).as(FORMAT_IS_FIXED)
+				.extracting(LockRecord::holders, LockRecord::waiters, LockRecord::lastToken)
+				.containsExactly(holders, waiters, 12L);
+		});
+	}
+
+	@Test
+	void sampleOfAMessageIsWrittenInTheSameWayAndRead() {
+		String sample = "granted\nYQ==\nh\n11\n12\ntrue\n3000000000";
+		RecordHolder holder = new RecordHolder("h", "pod", "channel", 11, 12, 100, 200, 1);
+		assertThat(GrantMessage.granted(LockKey.of("a"), new Granted(holder, Duration.ofSeconds(3), true)))
+			.isEqualTo(sample);
+		StoreListener listener = mock(StoreListener.class);
+		GrantMessage.read(sample).accept(listener);
+		then(listener).should()
+			.granted(new StoreListener.Grant(LockKey.of("a"), "h", new Acquired(11, 12, true), Duration.ofSeconds(3)));
 	}
 
 	@Test
