@@ -73,6 +73,24 @@ class ClientSettingsTests {
 		assertThat(settings.producerSettings()).isEqualTo(plain.producerSettings()).containsAllEntriesOf(connection);
 	}
 
+	@Test
+	void entryIsWrittenOnceToAllReplicasWhateverTheApplicationHasSet() {
+		Map<String, Object> clients = Map.of(ProducerConfig.ACKS_CONFIG, "1", ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG,
+				false);
+		assertThat(new ClientSettings(clients, Duration.ofSeconds(5)).producerSettings())
+			.containsEntry(ProducerConfig.ACKS_CONFIG, "all")
+			.containsEntry(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
+	}
+
+	@Test
+	void consumerNeitherSkipsEntriesNorCreatesATopicWhateverTheApplicationHasSet() {
+		Map<String, Object> clients = Map.of(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "latest",
+				ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, true);
+		assertThat(new ClientSettings(clients, Duration.ofSeconds(5)).consumerSettings())
+			.containsEntry(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none")
+			.containsEntry(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
+	}
+
 	/** The settings are those of the application's admin client. */
 	@Test
 	void producerIsCreatedIfTheAdminClientMakesNoRetries() {

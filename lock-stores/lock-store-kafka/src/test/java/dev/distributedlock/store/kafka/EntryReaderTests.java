@@ -16,19 +16,32 @@
 package dev.distributedlock.store.kafka;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.Ticker;
 import dev.distributedlock.store.log.EntrySender;
+import dev.distributedlock.store.log.LogReader;
+import dev.distributedlock.store.log.ReplicatedLog.Follower;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.record.TimestampType;
 import org.junit.jupiter.api.Test;
+import org.mockito.MockedConstruction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
 import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.mockConstruction;
 
 /**
  * Tests for {@link EntryReader}, without a broker.
@@ -48,6 +61,41 @@ class EntryReaderTests {
 		reader.start();
 		assertThat(this.closed.await(60, TimeUnit.SECONDS)).isTrue();
 		reader.close();
+	}
+
+	/** Otherwise, a new leader whose clock is ahead would end leases. */
+	@Test
+	void entriesHaveTheEpochAndTheTimeOfTheirLeader() {
+		KafkaLockStoreOptions options = KafkaLockStoreOptions.defaults();
+		TopicPartition partition = new TopicPartition(options.topic(), 0);
+		MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("none");
+		consumer.updateBeginningOffsets(Map.of(partition, 0L));
+		consumer.updateEndOffsets(Map.of(partition, 2L));
+		consumer.schedulePollTask(() -> {
+			consumer.addRecord(entry(partition, 0, 4, 1_000));
+			consumer.addRecord(entry(partition, 1, 5, 90_000));
+		});
+		ClientSettings clients = mock();
+		given(clients.consumer()).willReturn(consumer);
+		Follower follower = mock();
+		// Mocked constructors only apply to this thread.
+		try (MockedConstruction<LogReader> readers = mockConstruction(LogReader.class, (reader, context) -> {
+			given(reader.isClosed()).willReturn(false, true);
+			willAnswer((call) -> {
+				((LogReader.Source) context.arguments().get(2)).read();
+				return null;
+			}).given(reader).start();
+		}); MockedConstruction<KafkaTopics> topics = mockConstruction(KafkaTopics.class,
+				(checks, context) -> given(checks.check()).willReturn(Uuid.randomUuid()))) {
+			new EntryReader(mock(), clients, options, mock(), mock(), Map.of(0, follower), () -> 0).start();
+		}
+		then(follower).should().apply(0, 4, 1_000, new byte[0]);
+		then(follower).should().apply(1, 5, 90_000, new byte[0]);
+	}
+
+	private static ConsumerRecord<byte[], byte[]> entry(TopicPartition partition, long offset, int epoch, long millis) {
+		return new ConsumerRecord<>(partition.topic(), partition.partition(), offset, millis,
+				TimestampType.LOG_APPEND_TIME, 0, 0, new byte[0], new byte[0], new RecordHeaders(), Optional.of(epoch));
 	}
 
 	private Admin uselessAdmin() {

@@ -19,15 +19,20 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
+import com.mongodb.ReadConcern;
+import com.mongodb.ReadPreference;
 import com.mongodb.ServerAddress;
+import com.mongodb.WriteConcern;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
@@ -42,6 +47,7 @@ import dev.distributedlock.store.record.RecordStore;
 import dev.distributedlock.store.record.RecordStore.Outcome;
 import dev.distributedlock.store.record.RecordStore.Stored;
 import dev.distributedlock.store.record.RecordStore.Swap;
+import dev.distributedlock.store.record.WaitingRoom.Visit;
 import dev.distributedlock.store.tck.BatchedWritesContract;
 import dev.distributedlock.store.tck.LossyConnection;
 import dev.distributedlock.store.tck.RecordStoreContract;
@@ -50,6 +56,7 @@ import dev.distributedlock.testsupport.MongoServer;
 import dev.distributedlock.testsupport.TcpProxy;
 import org.awaitility.Awaitility;
 import org.bson.BsonBoolean;
+import org.bson.BsonDocument;
 import org.bson.Document;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -234,6 +241,50 @@ class MongoLockStoreIntegrationTests extends RecordStoreContract implements Wait
 			assertThat(await(records().swapAll(List.of(swap)))).containsEntry(key, Outcome.rejected(Stored.NONE));
 		}
 		assertThat(await(records().list("", 10))).isEmpty();
+	}
+
+	/** A single server behaves the same with weaker options. */
+	@Test
+	void everyCommandNeedsAMajorityOrThePrimaryWhateverTheApplicationHasSet() {
+		List<BsonDocument> commands = new CopyOnWriteArrayList<>();
+		CommandListener recorder = new CommandListener() {
+			@Override
+			public void commandStarted(CommandStartedEvent event) {
+				commands.add(event.getCommand().clone());
+			}
+		};
+		try (MongoClient lax = MongoClients.create(MongoClientSettings.builder()
+			.applyConnectionString(new ConnectionString(MongoServer.SHARED.url()))
+			.writeConcern(WriteConcern.W1)
+			.readConcern(ReadConcern.LOCAL)
+			.readPreference(ReadPreference.secondaryPreferred())
+			.addCommandListener(recorder)
+			.build());
+				MongoRecords records = new MongoRecords(lax.getDatabase("contract"), COLLECTION, awaitTimeout())) {
+			LockKey key = newKey();
+			Stored seen = await(records.swap(new Swap(key, Stored.NONE, "value"))).stored();
+			await(records.swapAll(List.of(new Swap(key, seen, "renewed"), new Swap(newKey(), seen, "rejected"))));
+			await(records.visit(new Visit(key, Map.of("waiter", "ticket"), Set.of(), 1)));
+			await(records.visit(new Visit(key, Map.of(), Set.of(), 1)));
+			await(records.read(key));
+			await(records.probe());
+			assertThat(commands).filteredOn((command) -> !command.containsKey("find"))
+				.hasSize(4)
+				.allSatisfy((write) -> assertThat(write.getDocument("writeConcern"))
+					.containsAllEntriesOf(BsonDocument.parse("{ w: 'majority', j: true }")));
+			assertThat(readConcerns(commands)).containsExactly("linearizable", "linearizable", "linearizable");
+			commands.clear();
+			await(records.list("", 10));
+			assertThat(readConcerns(commands)).containsExactly("majority");
+			// On a direct connection, the driver does not send the read preference.
+			assertThat(records).extracting("locks.readPreference").isEqualTo(ReadPreference.primary());
+		}
+	}
+
+	private static Stream<String> readConcerns(List<BsonDocument> commands) {
+		return commands.stream()
+			.filter((command) -> command.containsKey("find"))
+			.map((read) -> read.getDocument("readConcern").getString("level").getValue());
 	}
 
 	@Test

@@ -20,9 +20,12 @@ import com.rabbitmq.stream.Message;
 import com.rabbitmq.stream.MessageHandler;
 import dev.distributedlock.store.log.ReplicatedLog.Follower;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.Answers;
 import org.mockito.ArgumentCaptor;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
@@ -47,6 +50,37 @@ class StreamTailTests {
 		given(withText.getBodyAsBinary()).willThrow(new IllegalStateException("planned by test"));
 		handler.getValue().handle(context(1), withText);
 		then(this.follower).should().apply(1, 0, 1, new byte[0]);
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 0, 1, 3 })
+	void nothingIsAppliedAfterAGapOrARepetition(long unexpected) {
+		ConsumerBuilder consumers = mock(ConsumerBuilder.class, Answers.RETURNS_SELF);
+		StreamTail tail = new StreamTail(this.follower, mock(LeaderEpochs.class), new Mark(0, 1));
+		tail.open(consumers);
+		ArgumentCaptor<MessageHandler> handler = ArgumentCaptor.forClass(MessageHandler.class);
+		then(consumers).should().messageHandler(handler.capture());
+		for (long offset : new long[] { 0, 1, unexpected, 2 }) {
+			handler.getValue().handle(context(offset), mock(Message.class));
+		}
+		then(this.follower).should().apply(1, 0, 1, new byte[0]);
+		then(this.follower).shouldHaveNoMoreInteractions();
+		assertThat(tail.isEnded()).isTrue();
+		assertThat(tail.unexpected()).isEqualTo(new Mark(unexpected, 1));
+	}
+
+	@Test
+	void entriesHaveTheEpochOfTheirLeader() {
+		ConsumerBuilder consumers = mock(ConsumerBuilder.class, Answers.RETURNS_SELF);
+		LeaderEpochs epochs = mock();
+		given(epochs.current()).willReturn(4L, 5L);
+		new StreamTail(this.follower, epochs, null).open(consumers);
+		ArgumentCaptor<MessageHandler> handler = ArgumentCaptor.forClass(MessageHandler.class);
+		then(consumers).should().messageHandler(handler.capture());
+		handler.getValue().handle(context(0), mock(Message.class));
+		handler.getValue().handle(context(1), mock(Message.class));
+		then(this.follower).should().apply(0, 4, 1, new byte[0]);
+		then(this.follower).should().apply(1, 5, 1, new byte[0]);
 	}
 
 	private static MessageHandler.Context context(long offset) {

@@ -56,4 +56,14 @@ class RatisSettingsTests {
 			.isLessThan(RaftServerConfigKeys.Rpc.timeoutMin(settings).multiply(0.5));
 	}
 
+	/** A majority that has confirmed an entry must still have it after a power failure. */
+	@Test
+	void entryIsOnDiskBeforeItIsConfirmed() {
+		RaftProperties settings = new RatisSettings(RaftPeers.create(3).options(0).build()).server(1_000);
+		assertThat(RaftServerConfigKeys.Log.useMemory(settings)).isFalse();
+		assertThat(RaftServerConfigKeys.Log.unsafeFlushEnabled(settings)).isFalse();
+		assertThat(RaftServerConfigKeys.Log.corruptionPolicy(settings))
+			.isEqualTo(RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
+	}
+
 }

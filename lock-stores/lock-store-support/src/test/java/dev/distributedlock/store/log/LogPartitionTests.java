@@ -22,12 +22,22 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
+import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.internal.concurrent.Timeline;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.log.LogCommand.Attempts;
+import dev.distributedlock.store.log.LogCommand.Release;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
 
 /**
  * Tests for {@link LogPartition}.
@@ -58,6 +68,32 @@ class LogPartitionTests {
 			}
 			partition.restore(null);
 			assertThat(partition.snapshot()).isNotEmpty();
+		}
+	}
+
+	/** The grant comes from another instance's release, after the owner's last entry. */
+	@Test
+	void grantFromTheQueueIsNotReportedAsLostWhileTheLogIsReadAgain() throws Exception {
+		LockKey key = LockKey.of("orders", 1);
+		Duration lease = Duration.ofSeconds(30);
+		StoreListener listener = mock();
+		Written log = new Written();
+		try (Messages messages = new Messages("test")) {
+			messages.subscribe(listener);
+			LogPartition mine = partition(log, messages);
+			LogPartition other = partition(log, messages);
+			other.send(new Attempts(List.of(new AcquireCommand(key, "first", "other", lease, false))));
+			mine.send(new Attempts(List.of(new AcquireCommand(key, "second", "mine", lease, true))));
+			other.send(new Release(key, "first", LockStore.ANY_GRANT));
+			List<byte[]> entries = List.copyOf(log.records);
+			for (int round = 0; round < 2; round++) {
+				mine.restore(null);
+				for (int position = 0; position < entries.size(); position++) {
+					mine.apply(position, 1, 1_000, entries.get(position));
+				}
+			}
+			assertThat(mine.size()).isOne();
+			CompletableFuture.runAsync(() -> then(listener).should(never()).lost(any(), any()), messages::run).get();
 		}
 	}
 

@@ -16,12 +16,15 @@
 package dev.distributedlock.store.record;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletionException;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.record.RecordStore.Stored;
+import dev.distributedlock.store.state.LockRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +78,20 @@ class RecordTokensTests {
 			this.world.advance(Duration.ofMillis((i % 2 == 0) ? 0 : 200));
 		}
 		assertThat(this.world.values).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 7, LARGE })
+	void recordIsKeptIfTheNextVersionWouldRepeatItsLastToken(long version) {
+		RecordTokens tokens = new RecordTokens(0);
+		Stored stored = new Stored(version, "");
+		long next = RecordTokens.resolve(tokens.least(Stored.NONE, free(0)), version + 1);
+		assertThat(tokens.allowRemoval(stored, free(next - 1))).isTrue();
+		assertThat(tokens.allowRemoval(stored, free(next))).isFalse();
+	}
+
+	private static LockRecord free(long lastToken) {
+		return new LockRecord(List.of(), List.of(), lastToken);
 	}
 
 	@Test

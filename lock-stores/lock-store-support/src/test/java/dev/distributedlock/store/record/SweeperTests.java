@@ -16,9 +16,11 @@
 package dev.distributedlock.store.record;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockRequest;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.LockStore;
@@ -75,6 +77,22 @@ class SweeperTests {
 		this.holder.close();
 		this.world.advance(LEASE.plusSeconds(6));
 		assertThat(acquires(survivor)).isTrue();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void liveReaderIsNotRemovedWithADeadOne(boolean deadFirst) {
+		LockStore dead = this.world.instance(Duration.ZERO);
+		this.world.instance(Duration.ZERO);
+		for (LockStore reader : deadFirst ? List.of(dead, this.holder) : List.of(this.holder, dead)) {
+			String owner = (reader == dead) ? "dead" : "holder";
+			Duration lease = (reader == dead) ? LEASE : Duration.ofHours(1);
+			this.world.await(reader.acquire(new AcquireCommand(KEY, owner, owner, lease, false, 1, LockRequest.SHARED)));
+		}
+		dead.close();
+		this.world.advance(Duration.ofMinutes(10));
+		assertThat(acquires(this.world.instance(Duration.ZERO))).isFalse();
+		renewFor(3, LEASE);
 	}
 
 	@ParameterizedTest
