@@ -69,7 +69,8 @@ class ConsulRecordsTests {
 
 	@Test
 	void readAfterARejectedBatchIsConsistent() {
-		assertThat(this.records.swapAll(List.of(SWAP))).isCompletedWithValue(Map.of(KEY, Outcome.rejected(Stored.NONE)));
+		assertThat(this.records.swapAll(List.of(SWAP)))
+			.isCompletedWithValue(Map.of(KEY, Outcome.rejected(Stored.NONE)));
 		assertThat(this.paths).containsExactly("/v1/txn", "/v1/txn?consistent");
 	}
 

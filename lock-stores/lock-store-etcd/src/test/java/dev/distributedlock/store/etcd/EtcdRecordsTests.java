@@ -67,7 +67,8 @@ class EtcdRecordsTests {
 			records.list("", 10);
 			records.listAfter("", 10);
 			Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> this.requests.size() >= 6);
-			assertThat(this.requests).allSatisfy((sent) -> assertThat(sent).contains("shop").doesNotContain("serializable"));
+			assertThat(this.requests)
+				.allSatisfy((sent) -> assertThat(sent).contains("shop").doesNotContain("serializable"));
 		}
 	}
 

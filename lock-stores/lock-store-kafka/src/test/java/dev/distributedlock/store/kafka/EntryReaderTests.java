@@ -85,8 +85,9 @@ class EntryReaderTests {
 				((LogReader.Source) context.arguments().get(2)).read();
 				return null;
 			}).given(reader).start();
-		}); MockedConstruction<KafkaTopics> topics = mockConstruction(KafkaTopics.class,
-				(checks, context) -> given(checks.check()).willReturn(Uuid.randomUuid()))) {
+		});
+				MockedConstruction<KafkaTopics> topics = mockConstruction(KafkaTopics.class,
+						(checks, context) -> given(checks.check()).willReturn(Uuid.randomUuid()))) {
 			new EntryReader(mock(), clients, options, mock(), mock(), Map.of(0, follower), () -> 0).start();
 		}
 		then(follower).should().apply(0, 4, 1_000, new byte[0]);

@@ -59,7 +59,8 @@ class KubernetesRecordsTests {
 		KubernetesRecords records = new KubernetesRecords(server, leases);
 		records.read(KEY);
 		records.swap(new Swap(KEY, new Stored(7, "seen", "uid 1"), null));
-		assertThat(reads).hasSize(2).allSatisfy((path) -> assertThat(path).endsWith(leases.name(KEY)).doesNotContain("?"));
+		assertThat(reads).hasSize(2)
+			.allSatisfy((path) -> assertThat(path).endsWith(leases.name(KEY)).doesNotContain("?"));
 	}
 
 }

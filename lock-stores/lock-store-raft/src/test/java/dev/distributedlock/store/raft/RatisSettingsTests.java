@@ -56,7 +56,9 @@ class RatisSettingsTests {
 			.isLessThan(RaftServerConfigKeys.Rpc.timeoutMin(settings).multiply(0.5));
 	}
 
-	/** A majority that has confirmed an entry must still have it after a power failure. */
+	/**
+	 * A majority that has confirmed an entry must still have it after a power failure.
+	 */
 	@Test
 	void entryIsOnDiskBeforeItIsConfirmed() {
 		RaftProperties settings = new RatisSettings(RaftPeers.create(3).options(0).build()).server(1_000);
