@@ -17,7 +17,9 @@ package dev.distributedlock.store.cassandra;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -47,6 +49,11 @@ final class CassandraRecords implements RecordStore {
 	 * Every write is a lightweight transaction. A plain write would be ordered by clocks,
 	 * and could overwrite one or be overwritten by it. Reads do not take part in the
 	 * consensus rounds, so they cause no contention.
+	 *
+	 * The exception is the first read after a write has failed. If its coordinator died
+	 * before the commit, only a serial read shows the write, and the next transaction
+	 * completes it. A release would find no grant to end, and the lock would then be held
+	 * for nobody until its lease expires.
 	 */
 
 	static final String SCHEMA = """
@@ -71,6 +78,9 @@ final class CassandraRecords implements RecordStore {
 
 	private static final long CLOCK_STEP_MILLIS = 1_000;
 
+	/** An outage can leave keys behind that are never read again. */
+	private static final int MAX_UNSETTLED = 10_000;
+
 	private final CqlSession session;
 
 	private final CassandraLockStoreOptions options;
@@ -88,6 +98,14 @@ final class CassandraRecords implements RecordStore {
 	private final InFlight others = new InFlight(IN_FLIGHT);
 
 	private final RecordPoll poll = new RecordPoll(this::readAll);
+
+	/** The keys whose latest failed write may still be completed, oldest first. */
+	private final Set<LockKey> unsettled = Collections.synchronizedSet(Collections.newSetFromMap(new LinkedHashMap<>() {
+		@Override
+		protected boolean removeEldestEntry(Map.Entry<LockKey, Boolean> eldest) {
+			return size() > MAX_UNSETTLED;
+		}
+	}));
 
 	CassandraRecords(CqlSession session, CassandraLockStoreOptions options) {
 		this.session = session;
@@ -122,7 +140,12 @@ final class CassandraRecords implements RecordStore {
 			.thenApply((result) -> result.wasApplied() ? swap.written(version)
 					: Outcome.rejected(Columns.of(result.one()).stored()))
 			.exceptionallyCompose((failure) -> CassandraFailure.isDoubtful(failure)
-					? settle(swap, seen, version, failure) : CompletableFuture.failedStage(failure));
+					? settle(swap, seen, version, failure) : CompletableFuture.failedStage(failure))
+			.whenComplete((outcome, failure) -> {
+				if (failure != null) {
+					this.unsettled.add(swap.key());
+				}
+			});
 	}
 
 	/**
@@ -142,7 +165,13 @@ final class CassandraRecords implements RecordStore {
 
 	@Override
 	public CompletionStage<Stored> read(LockKey key) {
-		return row(key.value(), this.quorum).thenApply(Columns::stored);
+		if (!this.unsettled.contains(key)) {
+			return row(key.value(), this.quorum).thenApply(Columns::stored);
+		}
+		return row(key.value(), this.serial).thenApply((row) -> {
+			this.unsettled.remove(key);
+			return row.stored();
+		});
 	}
 
 	private CompletionStage<Columns> row(String key, ConsistencyLevel consistency) {

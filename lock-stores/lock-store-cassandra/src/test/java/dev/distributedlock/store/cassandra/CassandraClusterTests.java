@@ -16,11 +16,17 @@
 package dev.distributedlock.store.cassandra;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import dev.distributedlock.LockKey;
@@ -153,6 +159,64 @@ class CassandraClusterTests {
 			.atMost(PATIENCE)
 			.ignoreException(LockStoreException.class)
 			.until(() -> await(first.release(kept, "holder", token)));
+	}
+
+	/**
+	 * Such a write is invisible to a read with QUORUM, but the next lightweight
+	 * transaction completes it.
+	 */
+	@Test
+	void releaseEndsAGrantThatItsCoordinatorHasNotCommitted() throws Exception {
+		List<LockKey> unconfirmed = new ArrayList<>();
+		for (int member = 0; member < 3; member++) {
+			// The connections must have recovered from the previous fault.
+			for (CqlSession session : List.of(one, two)) {
+				Awaitility.await()
+					.atMost(PATIENCE)
+					.until(() -> session.getMetadata()
+						.getNodes()
+						.values()
+						.stream()
+						.allMatch((node) -> node.getOpenConnections() > 0));
+			}
+			Map<LockKey, CompletableFuture<AcquireResult>> attempts = new HashMap<>();
+			for (int i = 0; i < 600; i++) {
+				LockKey key = LockKey.of("uncommitted", member, i);
+				attempts.put(key, first.acquire(command(key, "gone")).toCompletableFuture());
+			}
+			Awaitility.await()
+				.pollInterval(Duration.ofMillis(5))
+				.atMost(PATIENCE)
+				.until(() -> attempts.values().stream().filter(CompletableFuture::isDone).count() > 100);
+			// Its connections stay open until the client has given up.
+			cluster.signal(member, "-STOP");
+			CompletableFuture.allOf(attempts.values().toArray(CompletableFuture<?>[]::new))
+				.handle((done, failure) -> done)
+				.get();
+			cluster.kill(member);
+			List<LockKey> failed = attempts.keySet()
+				.stream()
+				.filter((key) -> attempts.get(key).isCompletedExceptionally())
+				.toList();
+			failed.forEach((key) -> eventually(() -> first.release(key, "gone")));
+			assertThat(failed)
+				.filteredOn((key) -> eventually(() -> second.acquire(command(key, "next"))) instanceof Denied)
+				.as("blocked, of %d attempts that failed", failed.size())
+				.isEmpty();
+			unconfirmed.addAll(failed);
+
+			cluster.start(member);
+			cluster.awaitAll();
+		}
+		assertThat(unconfirmed).isNotEmpty();
+	}
+
+	private static <T> T eventually(Supplier<CompletionStage<T>> command) {
+		return Awaitility.await()
+			.pollDelay(Duration.ZERO)
+			.atMost(PATIENCE)
+			.ignoreException(LockStoreException.class)
+			.until(() -> await(command.get()), (result) -> true);
 	}
 
 	private static AcquireCommand command(LockKey key, String owner) {

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DriverTimeoutException;
 import com.datastax.oss.driver.api.core.connection.ClosedConnectionException;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
@@ -97,6 +98,21 @@ class CassandraRecordsTests {
 		assertThat(writeInDoubt(SEEN + later, "other")).isCompletedExceptionally();
 	}
 
+	@Test
+	void readsAfterAFailedWriteAreSerialUntilOneSucceeds() {
+		CassandraRecords records = records(/* local= */ false);
+		CompletionStage<AsyncResultSet> timeout = CompletableFuture
+			.failedStage(new DriverTimeoutException("planned by test"));
+		this.responses.addAll(List.of(timeout, row(0, null), timeout, row(SEEN + 1, "next"), row(SEEN + 1, "next")));
+		assertThat(records.swap(RENEWAL)).isCompletedExceptionally();
+		assertThat(records.read(KEY.with("other"))).isCompleted();
+		assertThat(records.read(KEY)).isCompletedExceptionally();
+		assertThat(records.read(KEY)).isCompletedWithValue(new Stored(SEEN + 1, "next"));
+		assertThat(records.read(KEY)).isCompleted();
+		assertThat(this.statements).map((statement) -> statement.split(" ", 3)[1])
+			.containsExactly("QUORUM", "QUORUM", "SERIAL", "SERIAL", "QUORUM");
+	}
+
 	private CompletionStage<Outcome> writeInDoubt(long version, String value) {
 		this.responses.add(CompletableFuture.failedStage(new ClosedConnectionException("planned by test")));
 		this.responses.add(row(version, value));
@@ -111,12 +127,15 @@ class CassandraRecordsTests {
 			this.statements.add(call.getArgument(0).toString());
 			return this.responses.remove();
 		});
-		return new CassandraRecords(session, CassandraLockStoreOptions.defaults()
-			.withCommandTimeout(Duration.ofMinutes(1))
-			.withLocalDatacenter(local));
+		return new CassandraRecords(session,
+				CassandraLockStoreOptions.defaults()
+					.withCommandTimeout(Duration.ofMinutes(1))
+					.withLocalDatacenter(local));
 	}
 
-	/** Its statements print their verb, their consistency levels and their idempotence. */
+	/**
+	 * Its statements print their verb, their consistency levels and their idempotence.
+	 */
 	private static PreparedStatement prepared(SimpleStatement statement) {
 		Map<String, Object> options = new HashMap<>();
 		BoundStatement bound = mock(BoundStatement.class, (call) -> {
