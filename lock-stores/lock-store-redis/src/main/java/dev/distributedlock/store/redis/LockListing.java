@@ -56,15 +56,31 @@ final class LockListing {
 	 */
 	CompletionStage<List<StoredLock>> list(@Nullable LockKey within, int limit) {
 		// More than needed, because some of the leases end before the locks are read.
-		int max = (int) Math.min(2L * limit, Integer.MAX_VALUE);
-		return this.transport.keys(this.keys.locks(within), max).thenCompose((names) -> {
-			// The pattern matches only names that are longer than the first key.
-			Set<String> all = new TreeSet<>(names);
-			if (within != null) {
-				all.add(this.keys.lock(within));
-			}
-			return describe(all.stream().map(this.keys::key).toList(), List.of(), limit);
-		});
+		return search(within, 2L * limit, Set.of(), List.of(), limit);
+	}
+
+	/**
+	 * Searches again for more names while too few are in use: callers take a short result
+	 * to be complete. The key of a shared lock can outlast its leases by far.
+	 */
+	private CompletionStage<List<StoredLock>> search(@Nullable LockKey within, long max, Set<String> described,
+			List<StoredLock> before, int limit) {
+		return this.transport.keys(this.keys.locks(within), (int) Math.min(max, Integer.MAX_VALUE))
+			.thenCompose((names) -> {
+				// The pattern matches only names that are longer than the first key.
+				Set<String> all = new TreeSet<>(names);
+				if (within != null) {
+					all.add(this.keys.lock(within));
+				}
+				all.addAll(described);
+				List<LockKey> further = all.stream()
+					.filter((name) -> !described.contains(name))
+					.map(this.keys::key)
+					.toList();
+				return describe(further, before, limit)
+					.thenCompose((found) -> (found.size() < limit && names.size() >= max)
+							? search(within, 4 * max, all, found, limit) : CompletableFuture.completedStage(found));
+			});
 	}
 
 	/** Describes locks until enough have been found that have a holder or a waiter. */

@@ -17,6 +17,7 @@ package dev.distributedlock.store.redis;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,8 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.StoredLock;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,29 +35,36 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class LockListingTests {
 
-	private static final int RELEASED = 5;
+	private static final int HELD = 20;
 
 	private final RedisKeys keys = new RedisKeys("lock");
 
-	@Test
-	void locksThatEndDuringTheSearchDoNotHideOthers() {
+	private final List<String> described = new ArrayList<>();
+
+	private int ended;
+
+	@ParameterizedTest
+	@CsvSource({ "5, 5", "1000, 5", "1000, 100", "0, 10", "1000, 0" })
+	void locksThatHaveEndedDoNotHideOthers(int ended, int limit) {
+		this.ended = ended;
 		RedisTransport transport = (RedisTransport) Proxy.newProxyInstance(getClass().getClassLoader(),
 				new Class<?>[] { RedisTransport.class }, (proxy, method, arguments) -> answer(method, arguments));
-		assertThat(new LockListing(this.keys, transport).list(null, RELEASED).toCompletableFuture().join())
-			.hasSize(RELEASED)
-			.extracting(StoredLock::waiters)
-			.containsOnly(List.of("instance"));
+		assertThat(new LockListing(this.keys, transport).list(null, limit).toCompletableFuture().join())
+			.hasSize(Math.min(limit, HELD))
+			.allSatisfy((lock) -> assertThat(lock.waiters()).containsExactly("instance"));
+		assertThat(this.described).doesNotHaveDuplicates();
 	}
 
 	private CompletionStage<?> answer(Method method, Object[] arguments) {
 		if (method.getName().equals("keys")) {
-			return CompletableFuture.completedStage(IntStream.range(0, (int) arguments[1])
+			return CompletableFuture.completedStage(IntStream.range(0, Math.min((int) arguments[1], this.ended + HELD))
 				.mapToObj((number) -> this.keys.lock(LockKey.of("orders", number)))
 				.collect(Collectors.toSet()));
 		}
 		String lock = (String) ((List<?>) arguments[1]).get(0);
+		this.described.add(lock);
 		int number = Integer.parseInt(lock.substring(lock.lastIndexOf(':') + 1));
-		return CompletableFuture.completedStage((number < RELEASED) ? List.of(0L) : List.of(0L, "instance"));
+		return CompletableFuture.completedStage((number < this.ended) ? List.of(0L) : List.of(0L, "instance"));
 	}
 
 }

@@ -160,8 +160,19 @@ final class LockCache {
 	}
 
 	CompletionStage<List<StoredLock>> list(@Nullable LockKey within, int limit) {
-		return whileOpen(() -> values(within, limit)
-			.thenCompose((values) -> describe(values.entrySet().iterator(), limit, new ArrayList<>())));
+		return whileOpen(() -> list(within, limit, limit));
+	}
+
+	/**
+	 * Reads more values while too few are in use, because callers take a short result to
+	 * be complete.
+	 */
+	private CompletionStage<List<StoredLock>> list(@Nullable LockKey within, int asked, int limit) {
+		return values(within, asked)
+			.thenCompose((values) -> describe(values.entrySet().iterator(), limit, new ArrayList<>())
+				.thenCompose((found) -> (found.size() < limit && values.size() >= asked)
+						? list(within, (int) Math.min(4L * asked, Integer.MAX_VALUE), limit)
+						: CompletableFuture.completedStage(found)));
 	}
 
 	/** Works in steps, because acquisitions and renewals need the same thread. */

@@ -21,6 +21,7 @@ import java.util.Set;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.StoredLock;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.LockStore;
@@ -87,7 +88,8 @@ class SweeperTests {
 		for (LockStore reader : deadFirst ? List.of(dead, this.holder) : List.of(this.holder, dead)) {
 			String owner = (reader == dead) ? "dead" : "holder";
 			Duration lease = (reader == dead) ? LEASE : Duration.ofHours(1);
-			this.world.await(reader.acquire(new AcquireCommand(KEY, owner, owner, lease, false, 1, LockRequest.SHARED)));
+			this.world
+				.await(reader.acquire(new AcquireCommand(KEY, owner, owner, lease, false, 1, LockRequest.SHARED)));
 		}
 		dead.close();
 		this.world.advance(Duration.ofMinutes(10));
@@ -186,6 +188,17 @@ class SweeperTests {
 		this.world.listings = 0;
 		this.world.advance(Duration.ofMinutes(1));
 		return this.world.listings;
+	}
+
+	@Test
+	void recordsThatAreNotRemovedHideNoLockFromAListing() {
+		this.world.expires = true;
+		for (int i = 0; i < 100; i++) {
+			acquires(this.holder, LockKey.of("mails", i), "dead-" + i, LEASE);
+		}
+		acquires(this.holder, KEY, "holder", Duration.ofHours(1));
+		this.world.advance(Duration.ofMinutes(1));
+		assertThat(this.world.await(this.holder.list(null, 5))).extracting(StoredLock::key).containsExactly(KEY);
 	}
 
 	@Test
