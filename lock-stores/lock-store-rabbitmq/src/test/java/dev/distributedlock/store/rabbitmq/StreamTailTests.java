@@ -70,6 +70,19 @@ class StreamTailTests {
 	}
 
 	@Test
+	void recreatedStreamWithAnEntryAtTheSameOffsetIsNotContinued() {
+		ConsumerBuilder consumers = mock(ConsumerBuilder.class, Answers.RETURNS_SELF);
+		StreamTail tail = new StreamTail(this.follower, mock(LeaderEpochs.class), new Mark(7, 0));
+		tail.open(consumers);
+		ArgumentCaptor<MessageHandler> handler = ArgumentCaptor.forClass(MessageHandler.class);
+		then(consumers).should().messageHandler(handler.capture());
+		handler.getValue().handle(context(7), mock(Message.class));
+		handler.getValue().handle(context(8), mock(Message.class));
+		then(this.follower).shouldHaveNoInteractions();
+		assertThat(tail.unexpected()).isEqualTo(new Mark(7, 1));
+	}
+
+	@Test
 	void entriesHaveTheEpochOfTheirLeader() {
 		ConsumerBuilder consumers = mock(ConsumerBuilder.class, Answers.RETURNS_SELF);
 		LeaderEpochs epochs = mock();

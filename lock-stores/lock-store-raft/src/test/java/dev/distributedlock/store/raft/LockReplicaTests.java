@@ -16,17 +16,26 @@
 package dev.distributedlock.store.raft;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.InstantSource;
 
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.log.ReplicatedLog.Follower;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link LockReplica}, without a server.
@@ -50,6 +59,24 @@ class LockReplicaTests {
 		assertThatIllegalStateException()
 			.isThrownBy(() -> this.replica.notifyLogFailed(new IOException("No space left on device"), null));
 		assertThat(this.follower.failure).hasMessageContaining("No space left on device");
+	}
+
+	/** Ratis writes the leader's snapshot into the directory, and then reinitializes. */
+	@Test
+	void snapshotOfTheLeaderReplacesTheOwnOne(@TempDir Path directory) throws IOException {
+		RaftStorage storage = mock(RETURNS_DEEP_STUBS);
+		given(storage.getStorageDir().getStateMachineDir()).willReturn(directory.toFile());
+		Follower restored = mock();
+		LockReplica lagging = new LockReplica(restored, InstantSource.system());
+		SimpleStateMachineStorage snapshots = (SimpleStateMachineStorage) lagging.getStateMachineStorage();
+		snapshots.init(storage);
+		for (byte index : new byte[] { 10, 20 }) {
+			Files.write(snapshots.getSnapshotFile(1, index).toPath(), new byte[] { index });
+			lagging.reinitialize();
+			then(restored).should().restore(new byte[] { index });
+			assertThat(lagging.getLastAppliedTermIndex().getIndex()).isEqualTo(index);
+			lagging.pause();
+		}
 	}
 
 	private static final class FullHeap implements Follower {

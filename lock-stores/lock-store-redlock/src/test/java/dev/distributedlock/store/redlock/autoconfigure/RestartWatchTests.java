@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.store.redlock.autoconfigure;
 
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -69,6 +70,22 @@ class RestartWatchTests {
 			assertThat(second.getAsBoolean()).isFalse();
 			then(client).should(atLeast(3)).getRedisNodes(RedisNodes.SINGLE);
 		});
+	}
+
+	@Test
+	void uptimeFromBeforeARestartConfirmsNothing() {
+		RestartWatch watch = new RestartWatch(Duration.ofSeconds(10), this.servers);
+		RedissonClient client = server(Map.of());
+		RedisSingle node = client.getRedisNodes(RedisNodes.SINGLE);
+		given(node.getInstance().info(InfoSection.SERVER)).willAnswer((call) -> {
+			watch.onDisconnect(new InetSocketAddress(1));
+			return Map.of("uptime_in_seconds", "60");
+		}).willReturn(Map.of("uptime_in_seconds", "10"));
+		watch.watch(client);
+		Awaitility.await("it has asked several times")
+			.atMost(Duration.ofSeconds(60))
+			.failFast("it may vote", watch::getAsBoolean)
+			.untilAsserted(() -> then(client).should(atLeast(4)).getRedisNodes(RedisNodes.SINGLE));
 	}
 
 	private static RedissonClient server(Map<String, String> info) {
