@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.store.redlock;
 
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -51,9 +52,17 @@ final class Ballot {
 
 	private final long[] tokens;
 
+	// until when each store with a token has confirmed its vote
+	private final long[] promises;
+
 	private @Nullable Acquired grant;
 
 	private long until;
+
+	// leaves 'until' alone, because a store may not have received the command
+	private OptionalLong shortenedTo = OptionalLong.empty();
+
+	private boolean doubtful;
 
 	private boolean over;
 
@@ -61,6 +70,7 @@ final class Ballot {
 		this.command = command;
 		this.id = id;
 		this.tokens = new long[stores];
+		this.promises = new long[stores];
 		this.until = until;
 	}
 
@@ -93,8 +103,28 @@ final class Ballot {
 	}
 
 	/** Records the vote of a store. */
-	synchronized void voted(int store, long token) {
+	synchronized void voted(int store, long token, long until) {
 		this.tokens[store] = token;
+		this.promises[store] = until;
+	}
+
+	/** Records that a store has renewed its vote. */
+	synchronized void confirmed(int store, long until) {
+		this.promises[store] = until;
+	}
+
+	/** Records that a store has no vote for it, although the store may vote. */
+	synchronized void denied(int store, long now) {
+		this.doubtful |= this.tokens[store] != 0 && this.promises[store] - now > 0;
+	}
+
+	/**
+	 * Returns whether a store has dropped its vote early, for example because its clock
+	 * has jumped, and no majority has renewed the grant since. Another owner may then
+	 * have had the lock.
+	 */
+	synchronized boolean isDoubtful() {
+		return this.doubtful;
 	}
 
 	/**
@@ -107,6 +137,7 @@ final class Ballot {
 	}
 
 	synchronized void renewed(long until) {
+		this.doubtful = false;
 		if (until - this.until > 0) {
 			this.until = until;
 		}
@@ -118,6 +149,21 @@ final class Ballot {
 
 	synchronized boolean isOver() {
 		return this.over;
+	}
+
+	/** Returns whether it was granted, and has neither ended nor expired. */
+	synchronized boolean isValid(long now) {
+		return this.grant != null && !this.over && !hasExpired(now) && now - this.shortenedTo.orElse(now) <= 0;
+	}
+
+	/** Records that its lease was shortened, after which it needs no further votes. */
+	synchronized void shortened(long until) {
+		this.shortenedTo = OptionalLong.of(until);
+	}
+
+	/** Returns whether a store that has no vote for it may be asked for one. */
+	synchronized boolean needsVotes(long now) {
+		return isValid(now) && this.shortenedTo.isEmpty();
 	}
 
 	/** Returns whether a token identifies this grant, whether or not it has ended. */

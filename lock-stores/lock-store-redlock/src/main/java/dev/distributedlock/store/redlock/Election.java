@@ -58,7 +58,8 @@ final class Election {
 	 *
 	 * If the votes are split, the owner that has the vote of the first store keeps its
 	 * votes and asks again, while the others release theirs. This prevents an available
-	 * lock from being denied to everyone.
+	 * lock from being denied to everyone. Against older votes it gives up at once: they are
+	 * those of a holder, which may need the first store to replace one that has failed.
 	 *
 	 * Without q grants, the attempt is released on all stores, including those that did
 	 * not respond. With fewer than q responses, the outcome is unknown, never a denial.
@@ -109,8 +110,7 @@ final class Election {
 				if (isGranted(responses)) {
 					return agree(ballot, responses);
 				}
-				if (hasResponded(responses) && responses.value(first(responses)) instanceof Acquired
-						&& pause <= MAX_PAUSE) {
+				if (isSplit(responses) && responses.value(first(responses)) instanceof Acquired && pause <= MAX_PAUSE) {
 					return later(pause).thenCompose((now) -> attempt(ballot, 2 * pause));
 				}
 				return reject(responses);
@@ -118,14 +118,25 @@ final class Election {
 	}
 
 	/**
-	 * Requests a vote from a store that has none for a grant that a majority has just
-	 * renewed. Its vote may have expired while the store was unavailable. Without this, a
-	 * long-lived grant would be lost when another store becomes unavailable later.
+	 * Requests a vote from a store that has none for a valid grant: it has voted for a
+	 * rival, or was unavailable. Without this, the grant would be lost when another store
+	 * fails.
+	 * @param until the clock reading until which a denied request is repeated
+	 * @return {@code true} once the store has voted while the grant was valid; fails
+	 * otherwise, because a denial does not show that the grant is lost
 	 */
-	void regain(int store, Ballot ballot, Duration lease) {
-		if (!ballot.isOver()) {
-			ask(store, proposal(ballot, lease), ballot);
+	CompletionStage<Boolean> regain(int store, Ballot ballot, Duration lease, long until) {
+		if (!ballot.needsVotes(this.quorum.time().nanos())) {
+			return Quorum.failed("The grant has ended", null);
 		}
+		return ask(store, proposal(ballot, lease), ballot).thenCompose((result) -> {
+			long now = this.quorum.time().nanos();
+			if (result instanceof Acquired && ballot.isValid(now)) {
+				return CompletableFuture.completedStage(true);
+			}
+			return (until - now > 0) ? later(MAX_PAUSE).thenCompose((due) -> regain(store, ballot, lease, until))
+					: Quorum.failed("A store has not voted for the grant", null);
+		});
 	}
 
 	private AcquireCommand proposal(Ballot ballot, Duration lease) {
@@ -146,6 +157,7 @@ final class Election {
 			return recentlyStarted(member);
 		}
 		long end = this.quorum.endOf(this.quorum.storeTimeout());
+		long until = this.quorum.endOf(proposal.lease());
 		return member.store().acquire(proposal).whenComplete((result, failure) -> {
 			if (failure == null && end - this.quorum.time().nanos() > 0) {
 				this.silent.remove(store);
@@ -154,7 +166,7 @@ final class Election {
 				this.silent.add(store);
 			}
 			if (result instanceof Acquired vote) {
-				ballot.voted(store, vote.token());
+				ballot.voted(store, vote.token(), until);
 			}
 			if (ballot.isOver() && !(result instanceof Denied)) {
 				// It may have voted after the release, even if the response is lost.
@@ -190,6 +202,17 @@ final class Election {
 
 	private boolean isGranted(Responses<AcquireResult> responses) {
 		return responses.count(Acquired.class::isInstance) >= this.quorum.majority();
+	}
+
+	/** Returns whether a majority has voted for this attempt or for recent ones. */
+	private boolean isSplit(Responses<AcquireResult> responses) {
+		return responses.count((result) -> !isEstablished(result)) >= this.quorum.majority();
+	}
+
+	private boolean isEstablished(AcquireResult result) {
+		LockHolder holder = (result instanceof Denied denied) ? denied.holder() : null;
+		Duration age = (holder != null) ? holder.heldFor() : null;
+		return age != null && age.compareTo(this.quorum.storeTimeout().multipliedBy(2)) > 0;
 	}
 
 	private boolean hasResponded(Responses<AcquireResult> responses) {

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
@@ -104,12 +106,37 @@ final class Quorum {
 		return Poll.ask(size(), question, decided, this.time, this.storeTimeout);
 	}
 
-	/** Returns the majority's result; fails if there is no majority. */
+	/**
+	 * Returns whether a majority has a grant; fails if the responses leave that open.
+	 */
 	CompletionStage<Boolean> vote(IntFunction<CompletionStage<Boolean>> question) {
+		return vote(question, (responses) -> null);
+	}
+
+	/**
+	 * Does the same for a command that ends a grant, and therefore needs the responses of
+	 * a majority, but not its votes. A grant may have had a bare majority, of which a
+	 * store has failed since.
+	 * @param intact whether the grant was still valid, by all that is known after the
+	 * responses
+	 */
+	CompletionStage<Boolean> voteOnEnd(IntFunction<CompletionStage<Boolean>> question, BooleanSupplier intact) {
+		return vote(question, (responses) -> {
+			int responded = responses.count((held) -> true);
+			if (responded >= majority() && responses.count(Boolean::booleanValue) > 0 && intact.getAsBoolean()) {
+				return true;
+			}
+			return (responded == size()) ? false : null;
+		});
+	}
+
+	private CompletionStage<Boolean> vote(IntFunction<CompletionStage<Boolean>> question,
+			Function<Responses<Boolean>, @Nullable Boolean> ifUndecided) {
 		return ask(question, (responses) -> verdict(responses) != null).thenCompose((responses) -> {
 			Boolean verdict = verdict(responses);
-			return (verdict != null) ? CompletableFuture.completedStage(verdict)
-					: failed("No majority of the " + size() + " stores responded", responses.failure());
+			verdict = (verdict != null) ? verdict : ifUndecided.apply(responses);
+			return (verdict != null) ? CompletableFuture.completedStage(verdict) : failed(
+					"No majority of the " + size() + " stores confirmed or denied the grant", responses.failure());
 		});
 	}
 
@@ -117,7 +144,9 @@ final class Quorum {
 		if (responses.count(Boolean::booleanValue) >= majority()) {
 			return true;
 		}
-		return isBlocking(responses.count((response) -> !response)) ? false : null;
+		// A store that has lost a grant in a restart votes for nobody else either.
+		long against = responses.where((held) -> !held).filter((store) -> this.members.get(store).mayVote()).count();
+		return isBlocking((int) against) ? false : null;
 	}
 
 	static <T> CompletionStage<T> failed(String reason, @Nullable Throwable cause) {

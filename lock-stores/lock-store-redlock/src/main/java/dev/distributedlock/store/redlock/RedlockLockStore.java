@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -59,10 +60,14 @@ public final class RedlockLockStore implements LockStore {
 	 * Acquire: see Election. There is no queue, so waiting callers poll.
 	 *
 	 * Renew and release: with n stores, the result is yes if q = n/2 + 1 stores say yes,
-	 * no if more than n - q say no, and otherwise unknown. A release is resent to a store
-	 * until the store confirms it or the lease expires. A store that has no vote for a
-	 * grant is asked for it after each renewal that a majority confirms. Nobody else had
-	 * a majority meanwhile, so this cannot revive a lost grant.
+	 * no if more than n - q that may vote say no, and otherwise unknown. A release is resent
+	 * to a store until the store confirms it or the lease expires.
+	 *
+	 * A contested grant has only q votes, so one failure leaves its renewal unknown. A store
+	 * that has no vote for a grant is therefore asked for it after each renewal whose result
+	 * is not no, and its vote counts as a yes if it arrives while the grant is valid. Nobody
+	 * else has had a majority in that time, so this cannot revive a lost grant. That does not
+	 * hold after a store has dropped a vote early: only q other stores can then renew it.
 	 */
 
 	private static final long SWEEP_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -168,22 +173,52 @@ public final class RedlockLockStore implements LockStore {
 
 	private List<CompletionStage<Boolean>> renewAll(int store, List<Renewal> renewals) {
 		try {
-			return this.quorum.store(store).renewAll(renewals.stream().map((renewal) -> renewal.at(store)).toList());
+			List<CompletionStage<Boolean>> votes = this.quorum.store(store)
+				.renewAll(renewals.stream().map((renewal) -> renewal.at(store)).toList());
+			return IntStream.range(0, renewals.size())
+				.mapToObj((i) -> observe(store, renewals.get(i), votes.get(i)))
+				.toList();
 		}
 		catch (RuntimeException ex) {
 			return Collections.nCopies(renewals.size(), CompletableFuture.failedStage(ex));
 		}
 	}
 
+	private CompletionStage<Boolean> observe(int store, Renewal renewal, CompletionStage<Boolean> vote) {
+		return observe(store, renewal.grant, vote).thenApply((held) -> {
+			if (held) {
+				renewal.grant.confirmed(store, renewal.until);
+			}
+			return held;
+		});
+	}
+
+	private CompletionStage<Boolean> observe(int store, Ballot ballot, CompletionStage<Boolean> vote) {
+		return vote.thenApply((held) -> {
+			if (!held && this.quorum.members().get(store).mayVote()) {
+				ballot.denied(store, this.quorum.time().nanos());
+			}
+			return held;
+		});
+	}
+
 	private CompletionStage<Boolean> renew(Renewal renewal, IntFunction<CompletionStage<Boolean>> votes) {
-		return this.quorum.vote(votes).thenApply((renewed) -> {
+		return this.quorum.vote(votes).handle((renewed, failure) -> {
+			if (failure != null && renewal.grant.isDoubtful()) {
+				return CompletableFuture.<Boolean>failedStage(failure);
+			}
+			if (failure != null) {
+				// The attempts of waiters keep occupying the missing stores. The engine
+				// repeats a renewal after a sixth of the lease.
+				return this.quorum.vote(regain(renewal, votes, renewal.command.lease().dividedBy(6))::get);
+			}
+			if (renewed) {
+				regain(renewal, votes, Duration.ZERO);
+			}
+			return CompletableFuture.completedStage(renewed);
+		}).thenCompose(Function.identity()).thenApply((renewed) -> {
 			if (renewed) {
 				renewal.grant.renewed(renewal.until);
-				IntStream.range(0, this.quorum.size()).forEach((store) -> votes.apply(store).thenAccept((held) -> {
-					if (!held) {
-						this.election.regain(store, renewal.grant, renewal.command.lease());
-					}
-				}));
 			}
 			else if (renewal.command.token() != ANY_GRANT) {
 				// A minority may still hold it, and nobody else would release it there.
@@ -195,11 +230,28 @@ public final class RedlockLockStore implements LockStore {
 		});
 	}
 
+	/** Asks the stores that said no for their votes, and returns the votes of all. */
+	private List<CompletionStage<Boolean>> regain(Renewal renewal, IntFunction<CompletionStage<Boolean>> votes,
+			Duration patience) {
+		long until = this.quorum.endOf(patience);
+		return IntStream.range(0, this.quorum.size())
+			.mapToObj((store) -> votes.apply(store)
+				.thenCompose((held) -> held ? CompletableFuture.completedStage(true)
+						: this.election.regain(store, renewal.grant, renewal.command.lease(), until)))
+			.toList();
+	}
+
 	@Override
 	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
 		Ballot ballot = this.ballots.of(owner, ANY_GRANT);
-		return (ballot != null) ? this.quorum.vote((store) -> this.quorum.store(store).shorten(key, ballot.id(), rest))
-				: CompletableFuture.completedStage(false);
+		if (ballot == null) {
+			return CompletableFuture.completedStage(false);
+		}
+		boolean valid = ballot.isValid(this.quorum.time().nanos());
+		ballot.shortened(this.quorum.endOf(rest));
+		return this.quorum.voteOnEnd(
+				(store) -> observe(store, ballot, this.quorum.store(store).shorten(key, ballot.id(), rest)),
+				() -> valid && !ballot.isDoubtful());
 	}
 
 	@Override
@@ -208,11 +260,15 @@ public final class RedlockLockStore implements LockStore {
 		if (ballot == null) {
 			return CompletableFuture.completedStage(false);
 		}
+		boolean valid = ballot.isValid(this.quorum.time().nanos());
 		ballot.end();
-		return this.quorum.vote((store) -> this.ballots.release(store, ballot)).thenApply((released) -> {
-			this.ballots.remove(ballot);
-			return released;
-		});
+		return this.quorum
+			.voteOnEnd((store) -> observe(store, ballot, this.ballots.release(store, ballot)),
+					() -> valid && !ballot.isDoubtful())
+			.thenApply((released) -> {
+				this.ballots.remove(ballot);
+				return released;
+			});
 	}
 
 	@Override

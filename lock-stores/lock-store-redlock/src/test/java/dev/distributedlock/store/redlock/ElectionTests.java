@@ -32,6 +32,7 @@ import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.DelegatingLockStore;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.memory.InMemoryLockStore;
@@ -56,7 +57,8 @@ class ElectionTests {
 	private final List<Store> stores = Stream.generate(() -> new Store(this.time)).limit(3).toList();
 
 	private final RedlockLockStore quorum = new RedlockLockStore(
-			new Quorum(this.stores.stream().map(Member::new).toList(), STORE_TIMEOUT, this.time),
+			new Quorum(this.stores.stream().map((store) -> new Member(store, () -> !store.restarted)).toList(),
+					STORE_TIMEOUT, this.time),
 			InstantSource.system(), () -> {
 			});
 
@@ -172,6 +174,89 @@ class ElectionTests {
 		assertThat(this.stores).noneMatch(Store::isHeld);
 	}
 
+	@Test
+	void voteOfAStoreThatHasRestartedMeanwhileDoesNotCount() {
+		this.stores.get(0).vote("holder");
+		this.stores.get(1).slow = true;
+		CompletableFuture<AcquireResult> attempt = acquire("owner");
+		this.stores.get(1).restart();
+		this.stores.get(1).answer();
+		assertThat(attempt).isCompletedWithValueMatching(Denied.class::isInstance);
+	}
+
+	/** The holder may need that vote, and many waiters would never leave it free. */
+	@Test
+	void voteOfTheFirstStoreIsGivenUpAtOnceForAnEstablishedHolder() {
+		this.stores.subList(1, 3).forEach((store) -> store.vote("holder"));
+		this.time.advance(Duration.ofSeconds(1));
+		assertThat(acquire("owner")).isCompletedWithValueMatching(Denied.class::isInstance);
+		assertThat(this.stores.get(0).isHeld()).isFalse();
+	}
+
+	@Test
+	void renewalReplacesTheVoteOfARestartedStoreAsSoonAsTheRivalHasLeft() {
+		acquireAgainstARivalAndRestartAVoter();
+		CompletableFuture<Boolean> renewal = renew();
+		this.time.advance(Duration.ofMillis(100));
+		assertThat(renewal).isNotDone();
+		this.stores.get(2).release(KEY, "rival");
+		this.time.advance(Duration.ofMillis(100));
+		assertThat(renewal).isCompletedWithValue(true);
+	}
+
+	@Test
+	void voteThatArrivesAfterTheLeaseDoesNotReviveTheGrant() {
+		acquireAgainstARivalAndRestartAVoter();
+		this.time.advance(LEASE.minusMillis(10));
+		this.stores.get(2).slow = true;
+		this.stores.get(2).release(KEY, "rival");
+		CompletableFuture<Boolean> renewal = renew();
+		this.time.advance(Duration.ofMillis(20));
+		this.stores.get(2).answer();
+		this.time.advance(STORE_TIMEOUT);
+		assertThat(renewal).isCompletedExceptionally();
+	}
+
+	/**
+	 * Another owner may have had the lock with that store and the one that has failed.
+	 */
+	@Test
+	void voteThatWasDroppedEarlyIsNotReplacedWithoutAMajority() {
+		assertThat(acquire("owner")).isCompletedWithValueMatching(Acquired.class::isInstance);
+		this.stores.get(0).restart();
+		this.stores.get(1).data.clear();
+		assertThat(renew()).isCompletedExceptionally();
+		assertThat(this.stores.get(1).isHeld()).isFalse();
+		assertThat(this.quorum.release(KEY, "owner")).isCompletedWithValue(false);
+	}
+
+	@Test
+	void shortenedGrantAsksForNoFurtherVotes() {
+		acquireAgainstARivalAndRestartAVoter();
+		CompletableFuture<Boolean> renewal = renew();
+		assertThat(this.quorum.shorten(KEY, "owner", Duration.ofSeconds(1))).isCompletedWithValue(true);
+		this.stores.get(2).release(KEY, "rival");
+		this.time.advance(Duration.ofSeconds(2));
+		assertThat(renewal).isCompletedExceptionally();
+		assertThat(this.stores).noneMatch(Store::isHeld);
+	}
+
+	@Test
+	void releaseAfterTheRestartOfAVoterReportsNoLoss() {
+		acquireAgainstARivalAndRestartAVoter();
+		assertThat(this.quorum.release(KEY, "owner")).isCompletedWithValue(true);
+	}
+
+	private void acquireAgainstARivalAndRestartAVoter() {
+		this.stores.get(2).vote("rival");
+		assertThat(acquire("owner")).isCompletedWithValueMatching(Acquired.class::isInstance);
+		this.stores.get(0).restart();
+	}
+
+	private CompletableFuture<Boolean> renew() {
+		return this.quorum.renew(KEY, "owner", LockStore.ANY_GRANT, LEASE).toCompletableFuture();
+	}
+
 	private CompletableFuture<AcquireResult> acquire(String owner) {
 		return this.quorum.acquire(command(owner)).toCompletableFuture();
 	}
@@ -195,8 +280,22 @@ class ElectionTests {
 
 		private boolean disconnected;
 
+		private boolean restarted;
+
+		private final InMemoryLockStore data;
+
 		private Store(Ticker ticker) {
-			super(new InMemoryLockStore(ticker));
+			this(new InMemoryLockStore(ticker));
+		}
+
+		private Store(InMemoryLockStore data) {
+			super(data);
+			this.data = data;
+		}
+
+		private void restart() {
+			this.data.clear();
+			this.restarted = true;
 		}
 
 		@Override
