@@ -27,6 +27,11 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
+			<groupId>dev.distributedlock</groupId>
+			<artifactId>lock-store-redlock</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<!-- Runs the scripts of the Redis store on a model of Redis. -->
 			<groupId>org.luaj</groupId>
 			<artifactId>luaj-jse</artifactId>

@@ -39,6 +39,8 @@ import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.internal.hook.LockTracer;
 import dev.distributedlock.internal.hook.RequestThreads;
 import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.StoreFeature;
+import dev.distributedlock.store.StoreTraits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -319,7 +321,13 @@ public final class SimulatedNode implements Timeline {
 			.holdAtLeast(least)
 			.build();
 		LockRequest request = this.workload.traffic().mode(new LockRequest("k", key, options), random);
-		new Caller(request, random).come();
+		new Caller(isSupported(request) ? request : new LockRequest("k", key, options), random).come();
+	}
+
+	private boolean isSupported(LockRequest request) {
+		StoreTraits traits = Objects.requireNonNull(this.line).traits();
+		boolean permits = request.maxHolders() > 1 && request.maxHolders() != LockRequest.SHARED;
+		return (!request.fair() || traits.has(StoreFeature.QUEUE)) && (!permits || traits.has(StoreFeature.PERMITS));
 	}
 
 	/** The listener of the node. */

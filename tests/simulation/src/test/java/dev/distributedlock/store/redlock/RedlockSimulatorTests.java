@@ -1,0 +1,53 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.store.redlock;
+
+import java.util.List;
+import java.util.stream.LongStream;
+
+import dev.distributedlock.engine.StoreHistory;
+import dev.distributedlock.engine.StoreHistory.Verdict;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Random histories of the Redlock store. To see one, run {@link #guaranteesHold} with
+ * {@code -Dsimulation.seed=7}.
+ */
+class RedlockSimulatorTests {
+
+	@Test
+	void guaranteesHold() {
+		StoreHistory.simulate(LongStream.range(16, 28), SimulatedQuorum::new);
+	}
+
+	@Test
+	@Tag("proof")
+	void guaranteesHoldInALongRun() {
+		List<Verdict> verdicts = StoreHistory.simulate(LongStream.range(0, 600), SimulatedQuorum::new);
+		int sections = verdicts.stream().mapToInt(Verdict::sections).sum();
+		assertThat(sections).isGreaterThan(50_000);
+		assertThat(verdicts.stream().mapToInt(Verdict::excused).sum()).isLessThan(sections / 100);
+	}
+
+	@Test
+	void seedReproducesAHistory() {
+		assertThat(StoreHistory.run(3, SimulatedQuorum::new)).isEqualTo(StoreHistory.run(3, SimulatedQuorum::new));
+	}
+
+}
