@@ -15,12 +15,25 @@
  */
 package dev.distributedlock.store.jdbc;
 
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockRequest;
 import dev.distributedlock.StoredLock;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.tck.AdministrationContract;
 import dev.distributedlock.store.tck.HolderLookupContract;
 import dev.distributedlock.store.tck.LockStoreContract;
@@ -28,8 +41,11 @@ import dev.distributedlock.store.tck.SharedQueueContract;
 import dev.distributedlock.store.tck.SilentWaitersContract;
 import dev.distributedlock.store.tck.StoreProbeContract;
 import dev.distributedlock.store.tck.StoreView;
+import dev.distributedlock.testsupport.LaterFormatContract;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,7 +53,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The contract on a real database.
  */
 abstract class JdbcLockStoreContract extends LockStoreContract implements SharedQueueContract, SilentWaitersContract,
-		HolderLookupContract, AdministrationContract, StoreProbeContract {
+		HolderLookupContract, AdministrationContract, StoreProbeContract, LaterFormatContract {
+
+	private static final String SAMPLE_ID = "d11aef3978d13fbe69e9c4020835067b46b0910c768942d08735dbf250f5c864";
 
 	private final String table = Database.newTable();
 
@@ -96,6 +114,57 @@ abstract class JdbcLockStoreContract extends LockStoreContract implements Shared
 		return new JdbcLockStore(this.nowhere, options().dialect(this.dialect.id()).build());
 	}
 
+	/** A later format may keep its holders and their leases in the state alone. */
+	@Override
+	public void rewriteInLaterFormat(LockKey key) {
+		Database.execute(this.dataSource, "update " + this.table + " set state='2\nH\tlater\n',owner=null,held_until=1,"
+				+ "last_token=1,version=version+1 where id='" + NameCodec.id(key) + "'");
+	}
+
+	@Test
+	void rowInALaterFormatIsNotPurged() throws SQLException {
+		LockKey key = newKey();
+		acquire(key, newOwner(), LONG);
+		rewriteInLaterFormat(key);
+		try (Connection connection = this.dataSource.getConnection()) {
+			assertThat(new BatchRows(this.first.table(), this.first.lockRows()).purge(connection, Duration.ZERO,
+					LockTable.BEGIN, "g"))
+				.isZero();
+		}
+	}
+
+	/**
+	 * {@link RowCodecTests} has samples for what statements do not compute themselves.
+	 */
+	@Test
+	void sampleIsWrittenInTheSameWayAndRead() throws SQLException {
+		LockKey key = LockKey.of("orders", "ä/1");
+		await(this.first.acquire(new AcquireCommand(key, "one", "pod ä", LONG, false, 3, 1)));
+		await(this.second.acquire(new AcquireCommand(key, "two", "pod 2", LONG, true, 4, LockRequest.SHARED)));
+		String state = "1\nW\ttwo\tpod 2\tADDRESS\t60000000\t4\t2147483647\tTIME\n";
+		try (Connection connection = this.dataSource.getConnection();
+				Statement statement = connection.createStatement();
+				ResultSet row = statement.executeQuery("select id,lock_name,owner,instance,last_token-first_token,"
+						+ "held_until-held_since,state from " + this.table)) {
+			assertThat(row.next()).isTrue();
+			assertThat(List.of(row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getLong(5),
+					row.getLong(6) / 1_000_000,
+					row.getString(7).replaceFirst("(pod 2\t)[^\t]*", "$1ADDRESS").replaceFirst("\\d{16}\n", "TIME\n")))
+				.as("%s", RowCodecTests.FORMAT_IS_FIXED)
+				.isEqualTo(List.of(SAMPLE_ID, "orders:%C3%A4/1", "one", "pod %C3%A4", 2L, 60L, state));
+		}
+		Database.execute(this.dataSource, "delete from " + this.table);
+		Database.execute(this.dataSource,
+				"insert into " + this.table + "(id,lock_name,version,owner,instance,first_token,last_token,held_since,"
+						+ "held_until,state) values('" + SAMPLE_ID + "','orders:%C3%A4/1',9,'one','pod %C3%A4',5,7,1,"
+						+ "9000000000000000,'" + state.replace("TIME", "9000000000000000") + "')");
+		assertThat(await(this.first.list(key, 1))).singleElement().satisfies((lock) -> {
+			assertThat(lock.holders()).map(LockHolder::instance).containsExactly("pod ä");
+			assertThat(lock.waiters()).containsExactly("pod 2");
+		});
+		assertThat(await(this.first.renew(key, "one", 5, LONG))).isTrue();
+	}
+
 	@Test
 	void overlappingBatchesExcludeEachOther() {
 		new Bursts(/* faults= */ false, this.first, this.second).run(15);
@@ -108,6 +177,85 @@ abstract class JdbcLockStoreContract extends LockStoreContract implements Shared
 		acquire(key, "owner", LONG);
 		acquire(LockKey.of("50% [aXb]!", "grö\u0085ße 😀€", 1), "owner", LONG);
 		assertThat(await(this.second.list(within, 10))).extracting(StoredLock::key).containsExactly(key);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 3, LockRequest.SHARED })
+	void holderThatLosesEveryConflictStillRenews(int maxHolders) {
+		LockKey key = LockKey.of("busy", maxHolders);
+		long token = ((AcquireResult.Acquired) await(this.first.acquire(attempt(key, "far", maxHolders)))).token();
+		try (JdbcLockStore far = distantInstance(() -> {
+		})) {
+			List<CompletionStage<Boolean>> renewals = far
+				.renewAll(List.of(new RenewCommand(key, "far", token, Duration.ofHours(2)),
+						new RenewCommand(key, "far", token, Duration.ofHours(1))));
+			assertThat(renewals).allSatisfy((renewal) -> assertThat(await(renewal)).isTrue());
+		}
+		LockHolder holder = await(this.second.holder(key)).orElseThrow();
+		assertThat(holder.token()).isEqualTo(token);
+		assertThat(holder.remaining()).isBetween(Duration.ofMinutes(110), Duration.ofHours(2));
+	}
+
+	@Test
+	void renewalDoesNotWaitForAnAttemptThatKeepsLosingConflicts() {
+		LockKey key = LockKey.of("busy", 1);
+		long token = ((AcquireResult.Acquired) await(this.first.acquire(attempt(key, "far", 3)))).token();
+		AtomicInteger conflicts = new AtomicInteger();
+		CompletableFuture<JdbcLockStore> started = new CompletableFuture<>();
+		CompletableFuture<Integer> conflictsUntilRenewed = new CompletableFuture<>();
+		try (JdbcLockStore far = distantInstance(() -> {
+			if (conflicts.incrementAndGet() == 1) {
+				started.join()
+					.renew(key, "far", token, Duration.ofHours(1))
+					.thenAccept((renewed) -> conflictsUntilRenewed.complete(renewed ? conflicts.get() : -1));
+			}
+		})) {
+			started.complete(far);
+			far.acquire(attempt(key, "starved", 3));
+			assertThat(await(conflictsUntilRenewed)).isBetween(1, LockRows.MAX_CONFLICTS - 1);
+		}
+	}
+
+	@Test
+	void renewalThatLosesEveryConflictDoesNotRestoreAReleasedLock() {
+		LockKey key = LockKey.of("busy", 1);
+		await(this.first.acquire(attempt(key, "near", 3)));
+		long token = ((AcquireResult.Acquired) await(this.first.acquire(attempt(key, "far", 3)))).token();
+		AtomicInteger conflicts = new AtomicInteger();
+		String inPlace = this.first.table().statements().renewInState.text();
+		try (JdbcLockStore far = new JdbcLockStore(new ObservedDataSource(this.dataSource, (sql) -> {
+			if (sql.equals(inPlace)) {
+				await(this.first.release(key, "far", token));
+			}
+			else if (isConditionalWrite(sql) && conflicts.incrementAndGet() <= LockRows.CONFLICTS_OF_A_RENEWAL) {
+				changeAllRows();
+			}
+		}), options().build())) {
+			assertThat(await(far.renew(key, "far", token, Duration.ofHours(1)))).isFalse();
+		}
+	}
+
+	/** Returns an instance for which the row changes between each read and write. */
+	private JdbcLockStore distantInstance(Runnable onConflict) {
+		return new JdbcLockStore(new ObservedDataSource(this.dataSource, (sql) -> {
+			if (isConditionalWrite(sql)) {
+				changeAllRows();
+				onConflict.run();
+			}
+		}), options().build());
+	}
+
+	private boolean isConditionalWrite(String sql) {
+		return sql.contains(this.first.table().statements().write);
+	}
+
+	private void changeAllRows() {
+		Database.execute(this.dataSource, "update " + this.table + " set version=version+1");
+	}
+
+	private static AcquireCommand attempt(LockKey key, String owner, int maxHolders) {
+		return new AcquireCommand(key, owner, "shop", Duration.ofMinutes(1),
+				/* waiting= */ false, 1, maxHolders);
 	}
 
 	@Override

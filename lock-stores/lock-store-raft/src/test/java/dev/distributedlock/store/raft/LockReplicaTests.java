@@ -19,12 +19,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.HexFormat;
 
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.log.ReplicatedLog.Follower;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,6 +82,21 @@ class LockReplicaTests {
 			assertThat(lagging.getLastAppliedTermIndex().getIndex()).isEqualTo(index);
 			lagging.pause();
 		}
+	}
+
+	/** A peer that does not recognize an entry cannot check its version. */
+	@Test
+	void sampleOfAStampedEntryIsRead() {
+		Follower reader = mock(Follower.class);
+		TransactionContext committed = mock(TransactionContext.class);
+		given(committed.getLogEntry()).willReturn(LogEntryProto.newBuilder()
+			.setTerm(2)
+			.setIndex(7)
+			.setStateMachineLogEntry(StateMachineLogEntryProto.newBuilder()
+				.setLogData(ByteString.copyFrom(HexFormat.of().parseHex("0000000000000100" + "09"))))
+			.build());
+		new LockReplica(reader, InstantSource.system()).applyTransaction(committed);
+		then(reader).should().apply(7, 2, 256, new byte[] { 9 });
 	}
 
 	private static final class FullHeap implements Follower {

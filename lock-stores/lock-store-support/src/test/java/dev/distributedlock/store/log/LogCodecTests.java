@@ -36,6 +36,7 @@ import dev.distributedlock.store.log.LogCommand.Read;
 import dev.distributedlock.store.log.LogCommand.Release;
 import dev.distributedlock.store.log.LogCommand.Renewals;
 import dev.distributedlock.store.log.LogCommand.Revoke;
+import dev.distributedlock.store.log.LogCommand.Shorten;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -55,8 +56,8 @@ class LogCodecTests {
 		return Stream.of(new Attempts(List.of(attempt, attempt)), new Exchange("o-0", 17, attempt),
 				new Renewals(List.of(new RenewCommand(KEY, "o", Long.MAX_VALUE, Duration.ofMillis(1)),
 						new RenewCommand(KEY, "o", 0, Duration.ofMillis(2)))),
-				new Release(KEY, "o", 5), new Read(KEY), new Revoke(KEY, 6), new ListLocks(KEY, 7), ListLocks.NONE,
-				new Hello(3), new Bye());
+				new Release(KEY, "o", 5), new Shorten(KEY, "o", Duration.ofMillis(3)), new Read(KEY),
+				new Revoke(KEY, 6), new ListLocks(KEY, 7), ListLocks.NONE, new Hello(3), new Bye());
 	}
 
 	@ParameterizedTest
@@ -96,24 +97,31 @@ class LogCodecTests {
 		assertThat(LogCodec.decode(Frame.end(renewal))).isNull();
 	}
 
+	/** Version 1 stops at the next entry only if it can read this one. */
+	@Test
+	void headerIsTheSameInAllVersions() {
+		assertThat(HexFormat.of().formatHex(LogCodec.header()))
+			.isEqualTo("8e444c5201" + "00".repeat(16) + "7f" + "0000000000000000" + "08" + "52492b5b");
+	}
+
 	@Test
 	void wireFormatIsStableAcrossReleases() {
 		byte[] release = LogCodec.encode(new Numbered(SESSION, 7, new Release(LockKey.of("k", "ä"), "o-1", 9)));
 		assertThat(HexFormat.of().formatHex(release))
-			.isEqualTo("8e444c5201" + "0102030405060708" + "1112131415161718" + "01" + "0000000000000007" + "04"
-					+ "000000046b3ac3a4" + "000000036f2d31" + "0000000000000009" + "320d0ff3");
+			.isEqualTo("8e444c5202" + "0102030405060708" + "1112131415161718" + "02" + "0000000000000007" + "04"
+					+ "000000046b3ac3a4" + "000000036f2d31" + "0000000000000009" + "3e3892b4");
 		byte[] attempt = LogCodec.encode(new Numbered(SESSION, 8,
 				new Attempts(List.of(new AcquireCommand(KEY, "o", "i", Duration.ofSeconds(30), true, 2, 3)))));
-		assertThat(HexFormat.of().formatHex(attempt)).isEqualTo("8e444c5201" + "0102030405060708" + "1112131415161718"
-				+ "01" + "0000000000000008" + "01" + "00000001" + "000000016b" + "000000016f" + "0000000169"
-				+ "0000000000007530" + "01" + "00000002" + "00000003" + "2b60bbef");
+		assertThat(HexFormat.of().formatHex(attempt)).isEqualTo("8e444c5202" + "0102030405060708" + "1112131415161718"
+				+ "02" + "0000000000000008" + "01" + "00000001" + "000000016b" + "000000016f" + "0000000169"
+				+ "0000000000007530" + "01" + "00000002" + "00000003" + "5aefa83e");
 	}
 
 	@Test
 	void emptySnapshotFormatIsStable() {
 		assertThat(HexFormat.of().formatHex(new LockStateMachine().snapshot()))
-			.isEqualTo("8e444c5301" + "ffffffffffffffff" + "ffffffffffffffff" + "0000000000000000".repeat(4)
-					+ "00000000" + "ffffffffffffffff" + "0000000000000000" + "00000000" + "00000000" + "b157eaf2");
+			.isEqualTo("8e444c5302" + "ffffffffffffffff" + "ffffffffffffffff" + "0000000000000000".repeat(4)
+					+ "00000000" + "00" + "ffffffffffffffff" + "0000000000000000" + "00000000".repeat(3) + "98c0a15e");
 	}
 
 }

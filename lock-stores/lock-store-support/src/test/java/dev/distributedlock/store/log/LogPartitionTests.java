@@ -29,6 +29,7 @@ import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.log.LogCommand.Attempts;
+import dev.distributedlock.store.log.LogCommand.ListLocks;
 import dev.distributedlock.store.log.LogCommand.Release;
 import org.junit.jupiter.api.Test;
 
@@ -50,11 +51,27 @@ class LogPartitionTests {
 		Written log = new Written();
 		try (Messages messages = new Messages("test")) {
 			LogPartition partition = partition(log, messages);
+			partition.apply(0, 0, 0, LogCodec.header());
 			for (int i = 0; i < 3 * LogPartition.MAX_IDLE; i++) {
 				partition.writeIfNeeded();
 			}
 		}
 		assertThat(log.records).hasSize(2);
+	}
+
+	@Test
+	void headerIsSentUntilItIsReadAndAgainForANewLog() {
+		Written log = new Written();
+		try (Messages messages = new Messages("test")) {
+			LogPartition partition = partition(log, messages);
+			partition.send(ListLocks.NONE);
+			partition.send(ListLocks.NONE);
+			partition.apply(0, 0, 0, LogCodec.header());
+			partition.send(ListLocks.NONE);
+			partition.restore(null);
+			partition.send(ListLocks.NONE);
+		}
+		assertThat(log.records).map(LogCodec::isHeader).containsExactly(true, false, true, false, false, true, false);
 	}
 
 	/** The reader tries again, until an operator deletes the log. */
