@@ -315,10 +315,11 @@ final class PendingReleases {
 		/**
 		 * An attempt may still be executed when an unresponsive store recovers. A log
 		 * counts an outage only toward leases that were shortened, and would otherwise
-		 * begin the rest of a minimum hold time afterwards.
+		 * keep the lock for the rest of its lease afterwards.
 		 */
 		private boolean isObsolete(long now) {
-			return this.leaseEnd + ((this.twice || this.toShorten) ? MAX_OUTAGE : 0) - now <= 0;
+			boolean outlastsOutage = this.twice || (this.need == Need.CERTAIN && !this.shortened);
+			return this.leaseEnd + (outlastsOutage ? MAX_OUTAGE : 0) - now <= 0;
 		}
 
 		/** A sleeping store is not woken to release a lock that is expiring anyway. */

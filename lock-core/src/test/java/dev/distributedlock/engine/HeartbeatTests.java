@@ -156,8 +156,9 @@ class HeartbeatTests {
 		assertThat(errors).isBetween(3, 39);
 	}
 
+	/** A log store does not count an outage toward the lease. */
 	@Test
-	void releaseWithoutAResponseIsDroppedAfterItsLease() {
+	void releaseWithoutAResponseIsDroppedTenMinutesAfterItsLease() {
 		DefaultLockRegistry registry = registry(new DelegatingLockStore(this.memory) {
 
 			@Override
@@ -167,9 +168,9 @@ class HeartbeatTests {
 
 		});
 		registry.acquire(ORDER).close();
-		this.time.advance(Duration.ofSeconds(50));
+		this.time.advance(Duration.ofMinutes(10));
 		assertThat(Diagnostics.of(registry).pendingReleases()).isOne();
-		this.time.advance(Duration.ofSeconds(25));
+		this.time.advance(Duration.ofMinutes(2));
 		assertThat(Diagnostics.of(registry).pendingReleases()).isZero();
 	}
 

@@ -88,7 +88,7 @@ class PlantedBugsTests {
 				new Bug("the attempt of somebody who has left is forgotten", "Bid",
 						"this.pendingReleases.add(this, now, effects);", ""),
 				new Bug("a pending release is forgotten too early", "PendingReleases",
-						"return this.leaseEnd + ((this.twice || this.toShorten) ? MAX_OUTAGE : 0) - now <= 0;",
+						"return this.leaseEnd + (outlastsOutage ? MAX_OUTAGE : 0) - now <= 0;",
 						"return true;"),
 				new Bug("a stale message is believed", "CommandSender", "if (Boolean.FALSE.equals(held)) {",
 						"if (false) {"),

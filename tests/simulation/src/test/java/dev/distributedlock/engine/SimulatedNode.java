@@ -88,6 +88,8 @@ public final class SimulatedNode implements Timeline {
 
 	private boolean draining;
 
+	private boolean dead;
+
 	/** A process that fails at startup is outside the scope of the simulation. */
 	private boolean booting;
 
@@ -147,6 +149,10 @@ public final class SimulatedNode implements Timeline {
 
 	int life() {
 		return this.life;
+	}
+
+	boolean isDead() {
+		return this.dead;
 	}
 
 	int maxPasses() {
@@ -217,6 +223,7 @@ public final class SimulatedNode implements Timeline {
 	/** Kills the process for good. */
 	public void kill() {
 		this.checks.died(this);
+		this.dead = true;
 		this.life++;
 	}
 

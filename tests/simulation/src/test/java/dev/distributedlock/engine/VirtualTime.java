@@ -85,7 +85,7 @@ public final class VirtualTime {
 		if (node == null) {
 			task.run.run();
 		}
-		else if (task.life == node.life()) {
+		else if (task.life == node.life() && !node.isDead()) {
 			if (node.pausedUntil() > this.now) {
 				this.tasks.add(new Task(node.pausedUntil(), task.number, node, task.life, task.run));
 			}
