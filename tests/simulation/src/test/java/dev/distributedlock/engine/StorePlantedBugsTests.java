@@ -90,7 +90,7 @@ class StorePlantedBugsTests {
 				"believes in what the store has not|\\d+ holders"),
 
 		LEASE_IS_CONFIRMED_WITHOUT_A_WRITE("record/RecordWriter.java", "!lock.isChanged() && confirmed.isEmpty()",
-				"!lock.isChanged()", "believes in what the store has not|relies on more time"),
+				"!lock.isChanged()", "relies on more time|a job that is due is skipped"),
 
 		CLAIM_COUNTS_FROM_A_RESTART("record/RecordSnapshot.java", "elapsed = stamp.age();", "",
 				"a job that is due is skipped"),
