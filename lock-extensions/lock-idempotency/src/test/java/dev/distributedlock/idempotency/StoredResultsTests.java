@@ -85,7 +85,7 @@ class StoredResultsTests {
 	@MethodSource("samples")
 	void sampleIsWrittenInTheSameWayAndRead(Sample sample) {
 		run((payments, jdbc) -> {
-			sample.call().apply(payments);
+			assertThat(sample.call().apply(payments)).isEqualTo(sample.result());
 			assertThat(result(jdbc)).as(FORMAT_IS_FIXED).isEqualTo(sample.stored());
 			assertThat(sample.call().apply(payments)).as(FORMAT_IS_FIXED).isEqualTo(sample.result());
 			assertThat(payments.runs()).isOne();

@@ -75,7 +75,7 @@ final class PinnedHistory {
 		int instance = this.random.nextInt(3);
 		Numbered command = new Numbered(this.sessions.get(instance), this.position - (chance(20) ? 3 : 0),
 				command(instance));
-		if (command.command() instanceof Bye ? !chance(4) : chance(100)) {
+		if ((command.command() instanceof Bye) ? !chance(4) : chance(100)) {
 			this.sessions.set(instance, new UUID(this.position, instance));
 		}
 		return new History.Entry(this.position, this.epoch, this.millis, 0, command, LogCodec.encode(command));
