@@ -64,7 +64,7 @@ class RecordFormatTests {
 	@Test
 	void sampleIsWrittenInTheSameWay() {
 		assertThat(RecordSnapshot.NONE.write(new LockRecord(HOLDERS, WAITERS, 7172), true,
-				Map.of("r2", Kind.SHORTENING), NOW, this.skewDetector))
+				Map.of("r2", new RecordCommand<>(Kind.SHORTENING, "r2", (lock, time) -> true)), NOW, this.skewDetector))
 			.as(FORMAT_IS_FIXED)
 			.isEqualTo(SAMPLE);
 	}
