@@ -247,6 +247,31 @@ class ElectionTests {
 		assertThat(this.quorum.release(KEY, "owner")).isCompletedWithValue(true);
 	}
 
+	@Test
+	void lastTokenOfAGrantIsWrittenBackIfTheStoresDisagree() {
+		this.stores.get(0).data.acquire(new AcquireCommand(KEY.with(1), "other", "instance", LEASE, false, 1 << 30, 1));
+		this.stores.get(2).disconnected = true;
+		Acquired grant = (Acquired) this.quorum
+			.acquire(new AcquireCommand(KEY, "owner", "instance", LEASE, false, 8, 1))
+			.toCompletableFuture()
+			.join();
+		assertThat(this.stores.get(1).raised).isEqualTo(grant.token() + 7);
+	}
+
+	@Test
+	void lateReleaseOfAnAttemptLeavesTheVotesOfTheNextOne() {
+		Store late = this.stores.get(2);
+		late.late = true;
+		assertThat(acquire("owner")).isCompleted();
+		assertThat(this.quorum.release(KEY, "owner")).isCompletedWithValue(true);
+		late.late = false;
+		List<Runnable> first = List.copyOf(late.answers);
+		late.answers.clear();
+		assertThat(acquire("owner")).isCompleted();
+		first.forEach(Runnable::run);
+		assertThat(this.stores).allMatch(Store::isHeld);
+	}
+
 	private void acquireAgainstARivalAndRestartAVoter() {
 		this.stores.get(2).vote("rival");
 		assertThat(acquire("owner")).isCompletedWithValueMatching(Acquired.class::isInstance);
@@ -281,6 +306,8 @@ class ElectionTests {
 		private boolean disconnected;
 
 		private boolean restarted;
+
+		private long raised;
 
 		private final InMemoryLockStore data;
 
@@ -327,6 +354,7 @@ class ElectionTests {
 
 		@Override
 		public CompletionStage<Boolean> raiseTokens(LockKey key, String owner, long token) {
+			this.raised = token;
 			return CompletableFuture.completedStage(true);
 		}
 

@@ -202,6 +202,18 @@ class SweeperTests {
 	}
 
 	@Test
+	void tokensRiseAfterASweepAlthoughTheDeadHolderHadMoreThanItsVersionHas() {
+		LockStore survivor = this.world.instance(Duration.ZERO);
+		Acquired dead = (Acquired) this.world
+			.await(this.holder.acquire(new AcquireCommand(KEY, "holder", "holder", LEASE, false, 50_000, 1)));
+		this.holder.close();
+		this.world.advance(Duration.ofMinutes(1));
+		Acquired next = (Acquired) this.world
+			.await(survivor.acquire(new AcquireCommand(KEY, "next", "next", LEASE, false)));
+		assertThat(next.token()).isGreaterThan(dead.lastToken());
+	}
+
+	@Test
 	void recordsBehindThousandsOfLiveOnesAreRemoved() {
 		LockStore survivor = this.world.instance(Duration.ZERO);
 		for (int i = 0; i < 3_100; i++) {

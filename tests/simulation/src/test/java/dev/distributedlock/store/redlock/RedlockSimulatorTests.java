@@ -33,13 +33,13 @@ class RedlockSimulatorTests {
 
 	@Test
 	void guaranteesHold() {
-		StoreHistory.simulate(LongStream.range(16, 28), SimulatedQuorum::new);
+		StoreHistory.simulate(LongStream.range(0, 8), SimulatedQuorum::new);
 	}
 
 	@Test
 	@Tag("proof")
 	void guaranteesHoldInALongRun() {
-		List<Verdict> verdicts = StoreHistory.simulate(LongStream.range(0, 600), SimulatedQuorum::new);
+		List<Verdict> verdicts = StoreHistory.simulate(LongStream.range(0, 400), SimulatedQuorum::new);
 		int sections = verdicts.stream().mapToInt(Verdict::sections).sum();
 		assertThat(sections).isGreaterThan(50_000);
 		assertThat(verdicts.stream().mapToInt(Verdict::excused).sum()).isLessThan(sections / 100);

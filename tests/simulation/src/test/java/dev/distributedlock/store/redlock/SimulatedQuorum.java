@@ -155,7 +155,9 @@ final class SimulatedQuorum implements SimulatedServers {
 	}
 
 	private boolean isTolerated(SimulatedVoter failing) {
-		return this.servers.stream().filter((other) -> other != failing && other.mayVote()).count() >= this.majority;
+		return this.servers.stream()
+			.filter((other) -> other != failing && other.hasVotedFor(500 * MS))
+			.count() >= this.majority;
 	}
 
 	private void restart(SimulatedVoter server) {

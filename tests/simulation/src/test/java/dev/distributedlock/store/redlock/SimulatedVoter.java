@@ -152,7 +152,11 @@ final class SimulatedVoter {
 	}
 
 	boolean mayVote() {
-		return this.time.now() - this.startedAt >= SimulatedQuorum.RESTART_DELAY.toNanos();
+		return hasVotedFor(0);
+	}
+
+	boolean hasVotedFor(long nanos) {
+		return this.time.now() - nanos - this.startedAt >= SimulatedQuorum.RESTART_DELAY.toNanos();
 	}
 
 }

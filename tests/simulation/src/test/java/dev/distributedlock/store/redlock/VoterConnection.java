@@ -90,13 +90,17 @@ final class VoterConnection implements LockStore {
 		return this.time.now() - this.server.age(vote) <= this.hinderedAt + VirtualTime.MS * 1_000;
 	}
 
-	/** After a restart, the first call only asks the server for its uptime. */
+	/**
+	 * After a restart, the first call only asks the server for its uptime, and therefore
+	 * fails if another server is down. To keep that out of calm periods, other calls are
+	 * assumed to have asked within half a second.
+	 */
 	boolean mayVote() {
 		long start = this.server.startedAt();
 		if (this.confirmedStart != start && isOpen() && this.server.mayVote()) {
 			this.time.after(this.node, this.node.roundTrip(), () -> this.confirmedStart = start);
 		}
-		return this.confirmedStart == start;
+		return this.confirmedStart == start || this.server.hasVotedFor(500 * VirtualTime.MS);
 	}
 
 	@Override
