@@ -126,6 +126,17 @@ class ReaderGroupsTests {
 		assertThat(this.world.await(this.one.release(KEY, "reader-3", tokens.get(3)))).isTrue();
 	}
 
+	/** With such versions, nothing but its members keeps the lock in the cache. */
+	@Test
+	void membersWithoutProvisionalTokensAreRememberedForLongLeases() {
+		this.world.expires = true;
+		this.world.revision = 1L << 52;
+		read(this.other, "first-", 1, Duration.ofHours(1));
+		List<Long> tokens = read(this.one, "reader-", 20, Duration.ofHours(1));
+		this.world.advance(Duration.ofMinutes(50));
+		assertThat(this.world.await(this.one.release(KEY, "reader-3", tokens.get(3)))).isTrue();
+	}
+
 	@Test
 	void permitCountsEachMember() {
 		read(this.one, "reader-", 20, LEASE);
