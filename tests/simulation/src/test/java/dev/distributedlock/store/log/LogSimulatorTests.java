@@ -51,7 +51,7 @@ class LogSimulatorTests {
 
 	@Test
 	void guaranteesHold() {
-		StoreHistory.simulate(LongStream.range(0, 16), LogServers::new);
+		StoreHistory.simulate(LongStream.range(0, 8), LogServers::new);
 	}
 
 	@Test

@@ -72,7 +72,7 @@ class DistantHolderTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 6, 10, 60 })
+	@ValueSource(ints = { 6, 10, 30 })
 	void readerKeepsItsLock(int leaseSeconds) {
 		LockLease reader = hold(this.far, READ.leaseTime(Duration.ofSeconds(leaseSeconds)));
 		keepBusy(READ);

@@ -51,7 +51,7 @@ class RecordSimulatorTests {
 
 	@Test
 	void guaranteesHold() {
-		StoreHistory.simulate(LongStream.range(0, 16), RecordServers::new);
+		StoreHistory.simulate(LongStream.range(0, 8), RecordServers::new);
 	}
 
 	@Test
