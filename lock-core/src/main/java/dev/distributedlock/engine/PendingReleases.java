@@ -312,9 +312,14 @@ final class PendingReleases {
 			return PendingReleases.this.releases.get(this.owner) == this;
 		}
 
-		/** An attempt may still be executed when an unresponsive store recovers. */
+		/**
+		 * An attempt may still be executed when an unresponsive store recovers. A log
+		 * counts an outage only toward leases that were shortened, and would otherwise
+		 * keep the lock for the rest of its lease afterwards.
+		 */
 		private boolean isObsolete(long now) {
-			return this.leaseEnd + (this.twice ? MAX_OUTAGE : 0) - now <= 0;
+			boolean outlastsOutage = this.twice || (this.need == Need.CERTAIN && !this.shortened);
+			return this.leaseEnd + (outlastsOutage ? MAX_OUTAGE : 0) - now <= 0;
 		}
 
 		/** A sleeping store is not woken to release a lock that is expiring anyway. */

@@ -19,15 +19,21 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
+import com.mongodb.ReadConcern;
+import com.mongodb.ReadPreference;
 import com.mongodb.ServerAddress;
+import com.mongodb.WriteConcern;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
@@ -42,15 +48,20 @@ import dev.distributedlock.store.record.RecordStore;
 import dev.distributedlock.store.record.RecordStore.Outcome;
 import dev.distributedlock.store.record.RecordStore.Stored;
 import dev.distributedlock.store.record.RecordStore.Swap;
+import dev.distributedlock.store.record.WaitingRoom.Visit;
 import dev.distributedlock.store.tck.BatchedWritesContract;
 import dev.distributedlock.store.tck.LossyConnection;
 import dev.distributedlock.store.tck.RecordStoreContract;
 import dev.distributedlock.store.tck.WaitingRoomContract;
 import dev.distributedlock.testsupport.MongoServer;
+import dev.distributedlock.testsupport.RecordLayoutContract;
 import dev.distributedlock.testsupport.TcpProxy;
 import org.awaitility.Awaitility;
 import org.bson.BsonBoolean;
+import org.bson.BsonDocument;
 import org.bson.Document;
+import org.bson.json.JsonMode;
+import org.bson.json.JsonWriterSettings;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -62,7 +73,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Runs the store contract tests on a replica set of one server.
  */
-class MongoLockStoreIntegrationTests extends RecordStoreContract implements WaitingRoomContract, BatchedWritesContract {
+class MongoLockStoreIntegrationTests extends RecordStoreContract
+		implements WaitingRoomContract, BatchedWritesContract, RecordLayoutContract {
 
 	private static final String COLLECTION = MongoLockStore.DEFAULT_COLLECTION;
 
@@ -112,6 +124,40 @@ class MongoLockStoreIntegrationTests extends RecordStoreContract implements Wait
 	@Override
 	protected RecordStore openUnreachable() {
 		return new MongoRecords(nowhere.getDatabase("contract"), COLLECTION, Duration.ofSeconds(1));
+	}
+
+	@Override
+	public Map<String, String> sample() {
+		return Map.of("orders:ä/1", """
+				{"notified": ["a1"], "room": [{"owner": "o%2f1", "version": {"$numberLong": "1700000000000"}, \
+				"value": "a ticket"}], "value": "a value", "version": {"$numberLong": "1700000000000"}, \
+				"write": {"$oid": "0123456789abcdef01234567"}}""");
+	}
+
+	@Override
+	public Map<String, String> sampleOfFreeLock() {
+		return Map.of("orders:ä/1",
+				"""
+						{"freeSince": {"$date": {"$numberLong": "1700000000000"}}, "version": {"$numberLong": "1700000000000"}, \
+						"write": {"$oid": "0123456789abcdef01234567"}}""");
+	}
+
+	@Override
+	public Map<String, String> readFromServer() {
+		JsonWriterSettings withTypes = JsonWriterSettings.builder().outputMode(JsonMode.EXTENDED).build();
+		Map<String, String> found = new TreeMap<>();
+		this.database.getCollection("distributed_lock")
+			.find()
+			.forEach((document) -> found.put((String) document.remove("_id"),
+					new Document(new TreeMap<>(document)).toJson(withTypes)
+						.replaceAll("\"\\d{13}\"", "\"1700000000000\"")
+						.replaceAll("\\p{XDigit}{24}", "0123456789abcdef01234567")));
+		return found;
+	}
+
+	@Override
+	public void writeToServer(Map<String, String> sample) {
+		sample.forEach((id, json) -> this.documents.insertOne(Document.parse(json).append("_id", id)));
 	}
 
 	@Test
@@ -234,6 +280,50 @@ class MongoLockStoreIntegrationTests extends RecordStoreContract implements Wait
 			assertThat(await(records().swapAll(List.of(swap)))).containsEntry(key, Outcome.rejected(Stored.NONE));
 		}
 		assertThat(await(records().list("", 10))).isEmpty();
+	}
+
+	/** A single server behaves the same with weaker options. */
+	@Test
+	void everyCommandNeedsAMajorityOrThePrimaryWhateverTheApplicationHasSet() {
+		List<BsonDocument> commands = new CopyOnWriteArrayList<>();
+		CommandListener recorder = new CommandListener() {
+			@Override
+			public void commandStarted(CommandStartedEvent event) {
+				commands.add(event.getCommand().clone());
+			}
+		};
+		try (MongoClient lax = MongoClients.create(MongoClientSettings.builder()
+			.applyConnectionString(new ConnectionString(MongoServer.SHARED.url()))
+			.writeConcern(WriteConcern.W1)
+			.readConcern(ReadConcern.LOCAL)
+			.readPreference(ReadPreference.secondaryPreferred())
+			.addCommandListener(recorder)
+			.build());
+				MongoRecords records = new MongoRecords(lax.getDatabase("contract"), COLLECTION, awaitTimeout())) {
+			LockKey key = newKey();
+			Stored seen = await(records.swap(new Swap(key, Stored.NONE, "value"))).stored();
+			await(records.swapAll(List.of(new Swap(key, seen, "renewed"), new Swap(newKey(), seen, "rejected"))));
+			await(records.visit(new Visit(key, Map.of("waiter", "ticket"), Set.of(), 1)));
+			await(records.visit(new Visit(key, Map.of(), Set.of(), 1)));
+			await(records.read(key));
+			await(records.probe());
+			assertThat(commands).filteredOn((command) -> !command.containsKey("find"))
+				.hasSize(4)
+				.allSatisfy((write) -> assertThat(write.getDocument("writeConcern"))
+					.containsAllEntriesOf(BsonDocument.parse("{ w: 'majority', j: true }")));
+			assertThat(readConcerns(commands)).containsExactly("linearizable", "linearizable", "linearizable");
+			commands.clear();
+			await(records.list("", 10));
+			assertThat(readConcerns(commands)).containsExactly("majority");
+			// On a direct connection, the driver does not send the read preference.
+			assertThat(records).extracting("locks.readPreference").isEqualTo(ReadPreference.primary());
+		}
+	}
+
+	private static Stream<String> readConcerns(List<BsonDocument> commands) {
+		return commands.stream()
+			.filter((command) -> command.containsKey("find"))
+			.map((read) -> read.getDocument("readConcern").getString("level").getValue());
 	}
 
 	@Test

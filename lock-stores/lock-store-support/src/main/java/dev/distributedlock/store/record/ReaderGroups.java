@@ -20,8 +20,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.store.state.LockRecord;
@@ -47,6 +48,8 @@ final class ReaderGroups {
 	 *
 	 * The lease of a group ends with the last lease of a member. If the members of a group were
 	 * forgotten, they would be reported as lost, and the group would expire like a dead holder.
+	 * Members with a much shorter lease form another group: other instances could not see that
+	 * their renewals are overdue.
 	 */
 
 	/**
@@ -60,10 +63,13 @@ final class ReaderGroups {
 
 	private final String address;
 
+	private final RandomGenerator random;
+
 	private final Map<String, Group> groups = new HashMap<>();
 
-	ReaderGroups(String address) {
+	ReaderGroups(String address, RandomGenerator random) {
 		this.address = address;
+		this.random = random;
 	}
 
 	/** Returns whether no member may still hold the lock. */
@@ -139,12 +145,23 @@ final class ReaderGroups {
 		if (members.size() < MIN_MEMBERS) {
 			return holders;
 		}
-		long until = members.stream().mapToLong(RecordHolder::until).max().orElseThrow();
+		while (!members.isEmpty()) {
+			long until = members.stream().mapToLong(RecordHolder::until).max().orElseThrow();
+			Predicate<RecordHolder> similar = (member) -> until - member.until() <= Math.max(0, until - now) / 3;
+			result.addAll(group(members.stream().filter(similar).toList(), now, until));
+			members.removeIf(similar);
+		}
+		return result;
+	}
+
+	private List<RecordHolder> group(List<RecordHolder> members, long now, long until) {
+		if (members.size() < MIN_MEMBERS) {
+			return members;
+		}
 		Group group = new Group(members, List.of(), now, until);
 		RecordHolder oldest = members.get(0);
-		result.add(new RecordHolder(add(group), oldest.instance(), this.address, oldest.first(), group.lastToken(),
+		return List.of(new RecordHolder(add(group), oldest.instance(), this.address, oldest.first(), group.lastToken(),
 				oldest.since(), until, LockRequest.SHARED, members.size()));
-		return result;
 	}
 
 	private List<RecordWaiter> collapseWaiters(List<RecordWaiter> readers, long now) {
@@ -168,7 +185,7 @@ final class ReaderGroups {
 	}
 
 	private String add(Group group) {
-		String name = "readers-" + Long.toHexString(ThreadLocalRandom.current().nextLong());
+		String name = "readers-" + Long.toHexString(this.random.nextLong());
 		this.groups.put(name, group);
 		return name;
 	}

@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.random.RandomGenerator;
 
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
@@ -79,7 +80,7 @@ public class RecordLockStore implements LockStore {
 	private final LockCache locks;
 
 	/** Identifies this instance in the queue of a lock. */
-	private final String address = Long.toHexString(ThreadLocalRandom.current().nextLong());
+	private final String address;
 
 	/**
 	 * Creates a lock store with a default lease of 10 s and a command timeout of 2 s.
@@ -102,13 +103,14 @@ public class RecordLockStore implements LockStore {
 	 */
 	public RecordLockStore(String name, RecordStore store, StoreTraits.Builder traits, long tokenOffset) {
 		this(name, store, traits, new RecordTokens(tokenOffset), new TimerThread("distributed-lock-" + name),
-				InstantSource.system());
+				InstantSource.system(), () -> ThreadLocalRandom.current().nextLong());
 	}
 
 	RecordLockStore(String name, RecordStore store, StoreTraits.Builder traits, RecordTokens tokens, Timeline timeline,
-			InstantSource wall) {
+			InstantSource wall, RandomGenerator random) {
 		Duration timeout = Objects.requireNonNullElse(traits.build().commandTimeout(), DEFAULT_COMMAND_TIMEOUT);
 		this.name = name;
+		this.address = Long.toHexString(random.nextLong());
 		if (store.waitingRoom().isEmpty()) {
 			traits.with(StoreFeature.EXPENSIVE_QUEUE);
 		}
@@ -117,7 +119,7 @@ public class RecordLockStore implements LockStore {
 					StoreFeature.ADMINISTRATION, StoreFeature.PROBE)
 			.commandTimeout(timeout)
 			.build();
-		this.calls = new RecordCalls(store, timeout, timeline, wall, new ClockSkewDetector());
+		this.calls = new RecordCalls(store, timeout, timeline, wall, random);
 		this.tokens = tokens;
 		this.locks = new LockCache(this.address, this.calls, tokens, this.listeners);
 	}
@@ -134,7 +136,7 @@ public class RecordLockStore implements LockStore {
 
 	@Override
 	public final CompletionStage<AcquireResult> acquire(AcquireCommand attempt) {
-		RecordCommand<RecordDecision> command = new RecordCommand<>(Kind.ATTEMPT, attempt.owner(),
+		RecordCommand<RecordDecision> command = new RecordCommand<>(Kind.ATTEMPT, attempt.owner(), attempt.lease(),
 				(lock, time) -> lock.acquire(this.tokens.fit(attempt), this.address, time));
 		return this.locks.use(attempt.key(),
 				(lock) -> lock.send(command, attempt).thenApply((decided) -> lock.respond(attempt, decided)));
@@ -142,7 +144,7 @@ public class RecordLockStore implements LockStore {
 
 	@Override
 	public final CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
-		RecordCommand<RecordDecision> command = new RecordCommand<>(Kind.URGENT, next.owner(),
+		RecordCommand<RecordDecision> command = new RecordCommand<>(Kind.URGENT, next.owner(), next.lease(),
 				(lock, time) -> lock.exchange(previous, token, this.tokens.fit(next), this.address, time));
 		return this.locks.use(next.key(), (lock) -> lock.send(command, next)
 			.thenApply((decided) -> new Exchange(decided.result().released(), lock.respond(next, decided))));
@@ -158,7 +160,7 @@ public class RecordLockStore implements LockStore {
 		List<Map.Entry<LockKey, RecordCommand<?>>> commands = new ArrayList<>(renewals.size());
 		List<CompletionStage<Boolean>> responses = new ArrayList<>(renewals.size());
 		for (RenewCommand renewal : renewals) {
-			RecordCommand<Boolean> command = new RecordCommand<>(Kind.RENEWAL, renewal.owner(),
+			RecordCommand<Boolean> command = new RecordCommand<>(Kind.RENEWAL, renewal.owner(), renewal.lease(),
 					(lock, time) -> lock.renew(renewal.owner(), renewal.token(), renewal.lease(), time));
 			commands.add(Map.entry(renewal.key(), command));
 			responses.add(command.response().thenApply(Decided::result));

@@ -16,9 +16,12 @@
 package dev.distributedlock.store.record;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.StoredLock;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.LockStore;
@@ -75,6 +78,23 @@ class SweeperTests {
 		this.holder.close();
 		this.world.advance(LEASE.plusSeconds(6));
 		assertThat(acquires(survivor)).isTrue();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void liveReaderIsNotRemovedWithADeadOne(boolean deadFirst) {
+		LockStore dead = this.world.instance(Duration.ZERO);
+		this.world.instance(Duration.ZERO);
+		for (LockStore reader : deadFirst ? List.of(dead, this.holder) : List.of(this.holder, dead)) {
+			String owner = (reader == dead) ? "dead" : "holder";
+			Duration lease = (reader == dead) ? LEASE : Duration.ofHours(1);
+			this.world
+				.await(reader.acquire(new AcquireCommand(KEY, owner, owner, lease, false, 1, LockRequest.SHARED)));
+		}
+		dead.close();
+		this.world.advance(Duration.ofMinutes(10));
+		assertThat(acquires(this.world.instance(Duration.ZERO))).isFalse();
+		renewFor(3, LEASE);
 	}
 
 	@ParameterizedTest
@@ -168,6 +188,29 @@ class SweeperTests {
 		this.world.listings = 0;
 		this.world.advance(Duration.ofMinutes(1));
 		return this.world.listings;
+	}
+
+	@Test
+	void recordsThatAreNotRemovedHideNoLockFromAListing() {
+		this.world.expires = true;
+		for (int i = 0; i < 100; i++) {
+			acquires(this.holder, LockKey.of("mails", i), "dead-" + i, LEASE);
+		}
+		acquires(this.holder, KEY, "holder", Duration.ofHours(1));
+		this.world.advance(Duration.ofMinutes(1));
+		assertThat(this.world.await(this.holder.list(null, 5))).extracting(StoredLock::key).containsExactly(KEY);
+	}
+
+	@Test
+	void tokensRiseAfterASweepAlthoughTheDeadHolderHadMoreThanItsVersionHas() {
+		LockStore survivor = this.world.instance(Duration.ZERO);
+		Acquired dead = (Acquired) this.world
+			.await(this.holder.acquire(new AcquireCommand(KEY, "holder", "holder", LEASE, false, 50_000, 1)));
+		this.holder.close();
+		this.world.advance(Duration.ofMinutes(1));
+		Acquired next = (Acquired) this.world
+			.await(survivor.acquire(new AcquireCommand(KEY, "next", "next", LEASE, false)));
+		assertThat(next.token()).isGreaterThan(dead.lastToken());
 	}
 
 	@Test
