@@ -77,8 +77,8 @@ class StorePlantedBugsTests {
 	static List<String> violations(String servers, long seed) throws ReflectiveOperationException {
 		Constructor<?> constructor = Class.forName("dev.distributedlock.store." + servers)
 			.getDeclaredConstructor(VirtualTime.class);
-		Function<VirtualTime, SimulatedServers> factory = (time) -> (SimulatedServers) BeanUtils
-			.instantiateClass(constructor, time);
+		Function<VirtualTime, SimulatedServers> factory = (
+				time) -> (SimulatedServers) BeanUtils.instantiateClass(constructor, time);
 		return StoreHistory.run(seed, factory).violations();
 	}
 
