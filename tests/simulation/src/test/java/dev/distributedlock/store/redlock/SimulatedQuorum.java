@@ -172,7 +172,7 @@ final class SimulatedQuorum implements SimulatedServers {
 			.filter((server) -> server.votes(renewal.key())
 				.anyMatch((vote) -> ownerOf(vote.owner()).equals(renewal.owner())))
 			.toList();
-		if (voters.size() == this.majority && isTolerated(voters.get(0))) {
+		if (voters.size() == this.majority && voters.stream().allMatch(this::isTolerated)) {
 			this.aimed = false;
 			restart(voters.get(this.time.random.nextInt(voters.size())));
 		}
@@ -305,7 +305,8 @@ final class SimulatedQuorum implements SimulatedServers {
 
 		@Override
 		public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
-			if (SimulatedQuorum.this.aimed && SimulatedQuorum.this.servers.stream().allMatch(SimulatedVoter::mayVote)) {
+			if (SimulatedQuorum.this.aimed
+					&& SimulatedQuorum.this.servers.stream().allMatch((server) -> server.hasVotedFor(500 * MS))) {
 				// Leaves the grant with fewer votes, as a rival would.
 				this.connections.get(0).cut(this.node.roundTrip() / 2);
 			}
