@@ -70,7 +70,7 @@ final class RecordWriter {
 
 	private final Consumer<LockRecord> listener;
 
-	private final ReaderGroups readers;
+	private final OwnGroups groups;
 
 	private final OwnGrants grants;
 
@@ -113,7 +113,7 @@ final class RecordWriter {
 		this.tokens = tokens;
 		this.backoff = backoff;
 		this.listener = listener;
-		this.readers = new ReaderGroups(address, calls.random());
+		this.groups = new OwnGroups(address, calls.random());
 		this.grants = new OwnGrants(address);
 		this.tickets = new Tickets(key, address, calls.store().waitingRoom().isPresent());
 	}
@@ -121,7 +121,7 @@ final class RecordWriter {
 	/** Returns whether discarding the writer would lose nothing. */
 	boolean isIdle() {
 		long now = this.calls.now().micros();
-		return this.round == null && this.readers.isIdle(now) && this.grants.isIdle(now);
+		return this.round == null && this.groups.isIdle(now) && this.grants.isIdle(now);
 	}
 
 	boolean knowsRecord() {
@@ -163,7 +163,7 @@ final class RecordWriter {
 	}
 
 	private void report() {
-		this.listener.accept(this.readers.expand(this.seen.lock()));
+		this.listener.accept(this.groups.expand(this.seen.lock()));
 	}
 
 	private void visitIfNeeded() {
@@ -255,7 +255,7 @@ final class RecordWriter {
 			RecordSnapshot seen = RecordWriter.this.seen;
 			Now now = RecordWriter.this.calls.now();
 			LockRecord lock = RecordWriter.this.tickets
-				.extend(RecordWriter.this.readers.expand(seen.lock(now.micros())), seen, now.micros());
+				.extend(RecordWriter.this.groups.expand(seen.lock(now.micros())), seen, now.micros());
 			RecordTime time = new RecordTime(now.micros(), RecordWriter.this.tokens.least(seen.stored(), lock));
 			Map<String, RecordCommand<?>> confirmed = new HashMap<>();
 			for (RecordCommand<?> command : this.commands) {
@@ -273,7 +273,7 @@ final class RecordWriter {
 			this.change = division.change();
 			return new Swap(RecordWriter.this.key, seen.stored(),
 					removes ? null
-							: seen.write(RecordWriter.this.readers.collapse(division.stored(), now.micros()),
+							: seen.write(RecordWriter.this.groups.collapse(division.stored(), now.micros()),
 									division.open(), confirmed, now, RecordWriter.this.calls.skewDetector()),
 					RecordWriter.this.name);
 		}
@@ -420,7 +420,7 @@ final class RecordWriter {
 		private <T> void await(CompletionStage<T> response, Consumer<T> next) {
 			this.sentAt = nanos();
 			CompletionStage<?> ignored = response.thenAccept(next).exceptionally((failure) -> {
-				RecordWriter.this.inDoubt = !RecordWriter.this.readers.isEmpty();
+				RecordWriter.this.inDoubt = !RecordWriter.this.groups.isEmpty();
 				end((command) -> command.fail(failure));
 				return null;
 			});
@@ -433,7 +433,7 @@ final class RecordWriter {
 				// The watch may already have shown a later value, with a grant.
 				RecordSnapshot written = remember(outcome.stored());
 				RecordWriter.this.leaseEnd = written.leaseEnd();
-				RecordWriter.this.readers.retain(written.owners());
+				RecordWriter.this.groups.retain(written.owners());
 				RecordWriter.this.tickets.observe(written, /* current= */ true);
 				confirm(written);
 				if (RecordWriter.this.round == null && needsCatchUp()) {

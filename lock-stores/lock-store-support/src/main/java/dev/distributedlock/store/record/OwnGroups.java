@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * record depends on the number of instances and not on the number of readers. Times are
  * in microseconds. Confined to the thread of its {@link RecordCalls}.
  */
-final class ReaderGroups {
+final class OwnGroups {
 
 	/*-
 	 * Only this instance knows the members of its groups. It expands them before each decision,
@@ -67,7 +67,7 @@ final class ReaderGroups {
 
 	private final Map<String, Group> groups = new HashMap<>();
 
-	ReaderGroups(String address, RandomGenerator random) {
+	OwnGroups(String address, RandomGenerator random) {
 		this.address = address;
 		this.random = random;
 	}

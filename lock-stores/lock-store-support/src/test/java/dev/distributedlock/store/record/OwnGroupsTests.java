@@ -38,9 +38,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link ReaderGroups}.
+ * Tests for {@link OwnGroups}.
  */
-class ReaderGroupsTests {
+class OwnGroupsTests {
 
 	private static final LockKey KEY = SimulatedCallers.KEY;
 
