@@ -55,6 +55,9 @@ final class MongoBatch {
 	 * A read is not enough for a removal, because the next holder may already have replaced
 	 * the id. It is an upsert instead, for which the server reports a mismatch: the upsert
 	 * either fails with a duplicate key, or inserts a document without a value.
+	 *
+	 * The read needs no commit, but may be stale. It therefore proves a rejection only if it
+	 * shows a later version than the write has seen. The caller repeats the other writes.
 	 */
 
 	private static final UpdateOptions UPSERT = new UpdateOptions().upsert(true);
@@ -90,7 +93,7 @@ final class MongoBatch {
 		List<Swap> unknown = this.swaps.stream().filter((swap) -> !this.outcomes.containsKey(swap.key())).toList();
 		if (!unknown.isEmpty()) {
 			try {
-				this.outcomes.putAll(MongoDocuments.linearizable(this.locks, (latest) -> read(latest, unknown)));
+				this.outcomes.putAll(read(unknown));
 			}
 			catch (MongoException ex) {
 				// The known outcomes stand, and the caller repeats the other writes.
@@ -105,9 +108,6 @@ final class MongoBatch {
 	private void create() {
 		write((swap) -> new UpdateOneModel<>(Filters.eq(swap.key().value()),
 				MongoDocuments.update(swap, Change.NONE, this.id), UPSERT));
-		// A majority read needs no commit, but may be stale. It proves only a success.
-		this.outcomes.putAll(read(this.locks, this.swaps));
-		this.outcomes.values().removeIf((outcome) -> !outcome.written());
 	}
 
 	/** No token is derived from these versions, so they need not follow the clock. */
@@ -152,25 +152,31 @@ final class MongoBatch {
 	}
 
 	/**
-	 * Returns the outcomes that the documents show. There is none for a document that is
-	 * unchanged or malformed, so that a single write reports the reason.
+	 * Returns the outcomes that the documents prove. There is none for a document that is
+	 * malformed, so that a single write reports the reason.
 	 */
-	private Map<LockKey, Outcome> read(MongoCollection<Document> source, List<Swap> unknown) {
+	private Map<LockKey, Outcome> read(List<Swap> unknown) {
 		Map<String, Document> documents = new HashMap<>();
-		source.find(Filters.in(MongoDocuments.ID, unknown.stream().map((swap) -> swap.key().value()).toList()))
+		this.locks.find(Filters.in(MongoDocuments.ID, unknown.stream().map((swap) -> swap.key().value()).toList()))
 			.projection(MongoDocuments.WITHOUT_ROOM)
 			.forEach((lock) -> documents.put(lock.getString(MongoDocuments.ID), lock));
 		Map<LockKey, Outcome> shown = new HashMap<>();
 		for (Swap swap : unknown) {
 			Document lock = documents.getOrDefault(swap.key().value(), new Document());
-			if (isWellFormed(lock) && !MongoDocuments.stored(lock).equals(swap.seen())) {
+			if (isWellFormed(lock)) {
 				Stored stored = MongoDocuments.stored(lock);
 				boolean written = this.id.equals(lock.get(MongoDocuments.WRITE))
 						&& Objects.equals(stored.value(), swap.next());
-				shown.put(swap.key(), new Outcome(written, stored));
+				if (written || isLater(lock, swap.seen())) {
+					shown.put(swap.key(), new Outcome(written, stored));
+				}
 			}
 		}
 		return shown;
+	}
+
+	private static boolean isLater(Document lock, Stored seen) {
+		return seen.exists() && lock.get(MongoDocuments.VERSION) instanceof Long version && version > seen.version();
 	}
 
 	private static boolean isWellFormed(Document lock) {

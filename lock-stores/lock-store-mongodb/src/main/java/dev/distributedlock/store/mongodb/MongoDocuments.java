@@ -51,6 +51,9 @@ final class MongoDocuments {
 	/** Identifies the last write, so that its writer recognizes it in the response. */
 	static final String WRITE = "write";
 
+	/** Lets a read change the document. Has no meaning, and any write may drop it. */
+	static final String READ = "read";
+
 	static final String FREE_SINCE = "freeSince";
 
 	private static final BsonDocument HAS_NO_VALUE = RawBsonDocument.parse("{$eq: [{$type: '$value'}, 'missing']}");

@@ -42,6 +42,7 @@ import com.mongodb.client.model.Indexes;
 import com.mongodb.client.model.Projections;
 import com.mongodb.client.model.ReturnDocument;
 import com.mongodb.client.model.Sorts;
+import com.mongodb.client.model.Updates;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.Ticker;
 import dev.distributedlock.store.BlockingCalls;
@@ -61,6 +62,13 @@ import org.jspecify.annotations.Nullable;
  * MongoDB provides no increasing revision number.
  */
 final class MongoRecords implements RecordStore, WaitingRoom {
+
+	/*-
+	 * A primary that was replaced must not answer a read. A linearizable read ensures that with
+	 * an empty write, but does not flush the journal for it, so it can wait for the next periodic
+	 * flush, by default up to 100 ms. A read that may precede a grant therefore changes the
+	 * document instead, which needs a majority as well, and is flushed at once.
+	 */
 
 	/**
 	 * The number of threads for each of the two kinds of calls. A call occupies a thread
@@ -121,9 +129,7 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 		List<Bson> update = MongoDocuments.update(swap, change, write);
 		return call(exists ? this.changes : this.others, (locks) -> {
 			Document now = locks.findOneAndUpdate(Filters.eq(swap.key().value()), update,
-					new FindOneAndUpdateOptions().upsert(!exists)
-						.returnDocument(ReturnDocument.AFTER)
-						.projection(MongoDocuments.WITHOUT_ROOM));
+					returning(MongoDocuments.WITHOUT_ROOM).upsert(!exists));
 			return new Outcome(now != null && write.equals(now.get(MongoDocuments.WRITE)), MongoDocuments.stored(now));
 		});
 	}
@@ -138,13 +144,10 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 		Bson filter = Filters.eq(visit.key().value());
 		Bson fields = (visit.limit() > 0) ? Projections.slice(MongoRoom.ROOM, visit.limit())
 				: MongoDocuments.WITHOUT_ROOM;
-		// Always changes the document, which a replaced primary cannot confirm.
 		List<Bson> update = List.of(new BsonDocument("$set", new BsonDocument(MongoRoom.ROOM, MongoRoom.updated(visit))
 			.append(MongoDocuments.WRITE, new BsonObjectId())));
 		return call(this.others, (locks) -> {
-			Document lock = (visit.written().isEmpty() && visit.removed().isEmpty()) ? null
-					: locks.findOneAndUpdate(filter, update,
-							new FindOneAndUpdateOptions().returnDocument(ReturnDocument.AFTER).projection(fields));
+			Document lock = locks.findOneAndUpdate(filter, update, returning(fields));
 			lock = (lock != null) ? lock : readLatest(locks, filter, fields);
 			return new View(MongoDocuments.stored(lock), MongoRoom.tickets(lock), "");
 		});
@@ -162,6 +165,10 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 
 	@Override
 	public CompletionStage<Map<LockKey, Outcome>> swapAll(List<Swap> swaps) {
+		if (swaps.size() == 1) {
+			// Unlike a bulk write, it needs no read if it is rejected.
+			return swap(swaps.get(0)).thenApply((outcome) -> Map.of(swaps.get(0).key(), outcome));
+		}
 		return call(swaps.get(0).seen().exists() ? this.changes : this.others,
 				(locks) -> new MongoBatch(locks, swaps).execute());
 	}
@@ -172,8 +179,20 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 	 */
 	@Override
 	public CompletionStage<Stored> read(LockKey key) {
-		return call(this.others, (locks) -> MongoDocuments
-			.stored(readLatest(locks, Filters.eq(key.value()), MongoDocuments.WITHOUT_ROOM)));
+		Bson filter = Filters.eq(key.value());
+		// Instances further back in the room are not next, and there may be hundreds.
+		Bson mayBeNext = Filters.or(Filters.exists(MongoRoom.ROOM, false),
+				Filters.in(MongoRoom.NOTIFIED, this.addresses));
+		return call(this.others, (locks) -> {
+			Document lock = locks.findOneAndUpdate(Filters.and(filter, mayBeNext),
+					Updates.set(MongoDocuments.READ, new ObjectId()), returning(MongoDocuments.WITHOUT_ROOM));
+			return MongoDocuments
+				.stored((lock != null) ? lock : readLatest(locks, filter, MongoDocuments.WITHOUT_ROOM));
+		});
+	}
+
+	private static FindOneAndUpdateOptions returning(Bson fields) {
+		return new FindOneAndUpdateOptions().returnDocument(ReturnDocument.AFTER).projection(fields);
 	}
 
 	private static @Nullable Document readLatest(MongoCollection<Document> locks, Bson filter, Bson fields) {

@@ -17,10 +17,16 @@ package dev.distributedlock.store.mongodb;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
@@ -28,6 +34,11 @@ import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreListener.Grant;
+import dev.distributedlock.store.record.RecordStore.Stored;
+import dev.distributedlock.store.record.RecordStore.Swap;
+import dev.distributedlock.store.record.WaitingRoom.Change;
+import dev.distributedlock.store.record.WaitingRoom.Transition;
+import dev.distributedlock.store.record.WaitingRoom.Visit;
 import dev.distributedlock.testsupport.KeptLock;
 import dev.distributedlock.testsupport.MongoServer;
 import org.awaitility.Awaitility;
@@ -108,6 +119,40 @@ class MongoClusterIntegrationTests {
 				get(holder.release(key, "holder", token));
 				return get(waiter.acquire(command)) instanceof Acquired acquired && acquired.token() > token;
 			});
+		}
+	}
+
+	/** Without its peers, it cannot know whether they have elected another primary. */
+	@Test
+	void primaryWithoutAMajorityAnswersNoRead() {
+		try (MongoClient client = MongoClients.create(this.cluster.url());
+				MongoRecords records = new MongoRecords(client.getDatabase("reads"), "locks", Duration.ofMinutes(1))) {
+			LockKey held = LockKey.of("held");
+			LockKey withRoom = LockKey.of("with-room");
+			LockKey absent = LockKey.of("absent");
+			Awaitility.await("the first write")
+				.ignoreExceptions()
+				.until(() -> get(records.swap(new Swap(held, Stored.NONE, "value"))).stored().exists());
+			get(records.swap(new Swap(withRoom, Stored.NONE, "value"),
+					new Change(Transition.OPEN, "", List.of(), Map.of(), Set.of("another"))));
+			List<Integer> others = others();
+			others.forEach((node) -> this.cluster.signal(node, "-STOP"));
+			try {
+				CompletionStage<?> listing = records.list("", 10);
+				List<CompletableFuture<?>> reads = Stream.of(held, withRoom, absent)
+					.flatMap((key) -> Stream.<CompletionStage<?>>of(records.read(key),
+							records.visit(new Visit(key, Map.of(), Set.of(), 3))))
+					.<CompletableFuture<?>>map(CompletionStage::toCompletableFuture)
+					.toList();
+				// Shows that the server still answers as the primary.
+				get(listing);
+				Awaitility.await("no read has a result")
+					.during(Duration.ofSeconds(1))
+					.until(() -> reads.stream().allMatch((read) -> !read.isDone() || read.isCompletedExceptionally()));
+			}
+			finally {
+				others.forEach((node) -> this.cluster.signal(node, "-CONT"));
+			}
 		}
 	}
 

@@ -48,6 +48,8 @@ import dev.distributedlock.store.record.RecordStore;
 import dev.distributedlock.store.record.RecordStore.Outcome;
 import dev.distributedlock.store.record.RecordStore.Stored;
 import dev.distributedlock.store.record.RecordStore.Swap;
+import dev.distributedlock.store.record.WaitingRoom.Change;
+import dev.distributedlock.store.record.WaitingRoom.Transition;
 import dev.distributedlock.store.record.WaitingRoom.Visit;
 import dev.distributedlock.store.tck.BatchedWritesContract;
 import dev.distributedlock.store.tck.LossyConnection;
@@ -277,6 +279,8 @@ class MongoLockStoreIntegrationTests extends RecordStoreContract
 		Stored seen = await(records().swap(new Swap(key, Stored.NONE, "value"))).stored();
 		this.documents.deleteOne(Filters.eq(key.value()));
 		for (Swap swap : List.of(new Swap(key, seen, "renewed"), new Swap(key, seen, null))) {
+			assertThat(await(records().swapAll(List.of(swap, new Swap(newKey(), seen, swap.next())))).values())
+				.noneMatch(Outcome::written);
 			assertThat(await(records().swapAll(List.of(swap)))).containsEntry(key, Outcome.rejected(Stored.NONE));
 		}
 		assertThat(await(records().list("", 10))).isEmpty();
@@ -286,18 +290,9 @@ class MongoLockStoreIntegrationTests extends RecordStoreContract
 	@Test
 	void everyCommandNeedsAMajorityOrThePrimaryWhateverTheApplicationHasSet() {
 		List<BsonDocument> commands = new CopyOnWriteArrayList<>();
-		CommandListener recorder = new CommandListener() {
-			@Override
-			public void commandStarted(CommandStartedEvent event) {
-				commands.add(event.getCommand().clone());
-			}
-		};
-		try (MongoClient lax = MongoClients.create(MongoClientSettings.builder()
-			.applyConnectionString(new ConnectionString(MongoServer.SHARED.url()))
-			.writeConcern(WriteConcern.W1)
+		try (MongoClient lax = MongoClients.create(recording(commands).writeConcern(WriteConcern.W1)
 			.readConcern(ReadConcern.LOCAL)
 			.readPreference(ReadPreference.secondaryPreferred())
-			.addCommandListener(recorder)
 			.build());
 				MongoRecords records = new MongoRecords(lax.getDatabase("contract"), COLLECTION, awaitTimeout())) {
 			LockKey key = newKey();
@@ -306,18 +301,78 @@ class MongoLockStoreIntegrationTests extends RecordStoreContract
 			await(records.visit(new Visit(key, Map.of("waiter", "ticket"), Set.of(), 1)));
 			await(records.visit(new Visit(key, Map.of(), Set.of(), 1)));
 			await(records.read(key));
+			await(records.read(newKey()));
 			await(records.probe());
 			assertThat(commands).filteredOn((command) -> !command.containsKey("find"))
-				.hasSize(4)
+				.hasSize(7)
 				.allSatisfy((write) -> assertThat(write.getDocument("writeConcern"))
 					.containsAllEntriesOf(BsonDocument.parse("{ w: 'majority', j: true }")));
-			assertThat(readConcerns(commands)).containsExactly("linearizable", "linearizable", "linearizable");
+			assertThat(readConcerns(commands)).containsExactly("majority", "linearizable");
 			commands.clear();
 			await(records.list("", 10));
 			assertThat(readConcerns(commands)).containsExactly("majority");
 			// On a direct connection, the driver does not send the read preference.
 			assertThat(records).extracting("locks.readPreference").isEqualTo(ReadPreference.primary());
 		}
+	}
+
+	/** It would wait for the server's periodic journal flush. */
+	@Test
+	void onlyInstancesThatAreNotNextMakeALinearizableRead() {
+		List<BsonDocument> commands = new CopyOnWriteArrayList<>();
+		try (MongoClient recorded = MongoClients.create(recording(commands).build());
+				MongoRecords records = new MongoRecords(recorded.getDatabase("contract"), COLLECTION, awaitTimeout())) {
+			LockKey key = newKey();
+			Stored first = await(records.swap(new Swap(key, Stored.NONE, "first"))).stored();
+			Stored second = await(records.swap(new Swap(key, first, "second"))).stored();
+			assertThat(await(records.read(key))).isEqualTo(second);
+			for (Swap stale : List.of(new Swap(key, Stored.NONE, "value"), new Swap(key, first, "value"),
+					new Swap(key, first, null))) {
+				await(records.swapAll(List.of(stale)));
+				await(records.swapAll(List.of(stale, new Swap(newKey(), stale.seen(), stale.next()))));
+			}
+			records.watch(key, "next", (stored) -> {
+			}).close();
+			Stored third = await(records.swap(new Swap(key, second, "third"),
+					new Change(Transition.OPEN, "", List.of(), Map.of(), Set.of("next"))))
+				.stored();
+			await(records.visit(new Visit(key, Map.of(), Set.of(), 3)));
+			assertThat(await(records.read(key))).isEqualTo(third);
+			assertThat(readConcerns(commands)).doesNotContain("linearizable");
+
+			Stored fourth = await(records.swap(new Swap(key, third, "fourth"),
+					new Change(Transition.NONE, "", List.of(), Map.of(), Set.of("another"))))
+				.stored();
+			Document before = this.documents.find(Filters.eq(key.value())).first();
+			assertThat(await(records.read(key))).isEqualTo(fourth);
+			assertThat(readConcerns(commands)).containsOnlyOnce("linearizable");
+			assertThat(this.documents.find(Filters.eq(key.value())).first()).isEqualTo(before);
+		}
+	}
+
+	/** The read of a new primary can show a value from before the batch. */
+	@Test
+	void batchTakesOnlyALaterVersionForARejection() {
+		LockKey later = newKey();
+		LockKey earlier = newKey();
+		this.documents.insertOne(new Document("_id", later.value()).append("version", 6L).append("value", "other"));
+		this.documents.insertOne(new Document("_id", earlier.value()).append("version", 4L).append("value", "other"));
+		Stored seen = new Stored(5, "own");
+		assertThat(await(records().swapAll(List.of(new Swap(later, seen, "next"), new Swap(earlier, seen, "next")))))
+			.isEqualTo(Map.of(later, Outcome.rejected(new Stored(6, "other"))));
+		assertThat(await(records()
+			.swapAll(List.of(new Swap(later, Stored.NONE, "next"), new Swap(earlier, Stored.NONE, "next"))))).isEmpty();
+	}
+
+	private static MongoClientSettings.Builder recording(List<BsonDocument> commands) {
+		return MongoClientSettings.builder()
+			.applyConnectionString(new ConnectionString(MongoServer.SHARED.url()))
+			.addCommandListener(new CommandListener() {
+				@Override
+				public void commandStarted(CommandStartedEvent event) {
+					commands.add(event.getCommand().clone());
+				}
+			});
 	}
 
 	private static Stream<String> readConcerns(List<BsonDocument> commands) {

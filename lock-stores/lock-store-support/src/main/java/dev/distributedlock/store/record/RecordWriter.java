@@ -157,8 +157,9 @@ final class RecordWriter {
 	LockRecord observe(Stored stored) {
 		LockRecord lock = remember(stored).lock();
 		this.tickets.observe(this.seen, /* current= */ false);
-		visitIfNeeded();
 		report();
+		// After the confirmation of a reported grant, which would wait for the visit.
+		this.calls.execute(this::visitIfNeeded);
 		return lock;
 	}
 
