@@ -29,7 +29,7 @@ import dev.distributedlock.store.LockStore;
  * @param since when it was granted
  * @param until when the lease ends
  * @param maxHolders how many may hold the lock at the same time, including this owner
- * @param count the number of readers that it represents, otherwise 1
+ * @param count the number of holders that it represents, which exceeds 1 for a group
  */
 @Internal
 public record RecordHolder(String owner, String instance, String address, long first, long last, long since, long until,
@@ -69,7 +69,7 @@ public record RecordHolder(String owner, String instance, String address, long f
 		return this.owner.equals(owner) && (token == this.first || token == LockStore.ANY_GRANT);
 	}
 
-	/** The range of a group of readers may include tokens of other instances. */
+	/** The range of a group may include tokens of other instances. */
 	boolean hasToken(long token) {
 		return this.first <= token && token <= ((this.count == 1) ? this.last : this.first);
 	}

@@ -17,9 +17,11 @@ package dev.distributedlock.engine;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import dev.distributedlock.LockKey;
@@ -62,6 +64,9 @@ public final class HistoryChecks {
 
 	/** The time until which the store may keep a grant that its node cannot know of. */
 	private final Map<String, Long> allowedUntil = new HashMap<>();
+
+	/** The names of the processes that have died. */
+	private final Set<String> dead = new HashSet<>();
 
 	private boolean load = true;
 
@@ -170,6 +175,9 @@ public final class HistoryChecks {
 			if (other.section() != fresh.section() && other.key().equals(fresh.key()) && other.believes()
 					&& !other.isForgotten(this.store) && !fresh.isForgotten(this.store)) {
 				holders.add(other);
+				if (other.section().token == fresh.section().token) {
+					violation("two holders with one token: " + other + " and " + fresh);
+				}
 				limit = Math.min(limit, other.maxHolders());
 			}
 		}
@@ -216,6 +224,17 @@ public final class HistoryChecks {
 	/** Called when a process has died. */
 	void died(SimulatedNode node) {
 		this.open.removeIf((section) -> section.node() == node);
+		this.dead.add(node.prefix());
+	}
+
+	/**
+	 * Called when a write keeps a holder of a process. The permits of a dead one must
+	 * return, although the lock may never become free.
+	 */
+	public void keeps(String process) {
+		if (this.dead.contains(process) && isCalm(this.time.now())) {
+			violation("held for a dead process: " + process);
+		}
 	}
 
 	/** Called when the store has notified a node that an owner does not hold a lock. */

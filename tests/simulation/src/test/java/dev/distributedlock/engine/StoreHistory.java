@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -71,14 +72,14 @@ public final class StoreHistory {
 
 	private long steps;
 
-	private StoreHistory(long seed, Function<VirtualTime, SimulatedServers> servers) {
+	private StoreHistory(long seed, Function<VirtualTime, SimulatedServers> servers, Function<Random, Traffic> kind) {
 		// Consecutive seeds would begin with nearly the same numbers.
 		this.time = new VirtualTime(new SplittableRandom(seed).nextLong());
 		this.random = this.time.random;
 		this.servers = servers.apply(this.time);
 		this.checks = new HistoryChecks(this.time, this.servers, /* errors= */ false);
 		this.faults = !oneIn(4);
-		Traffic traffic = oneIn(3) ? Traffic.MIXED : Traffic.values()[this.random.nextInt(Traffic.values().length)];
+		Traffic traffic = kind.apply(this.random);
 		List<LockKey> keys = IntStream.range(0, (traffic == Traffic.MIXED) ? 1 + this.random.nextInt(3) : 1)
 			.mapToObj((i) -> LockKey.of("k", i))
 			.toList();
@@ -88,7 +89,11 @@ public final class StoreHistory {
 	}
 
 	public static Verdict run(long seed, Function<VirtualTime, SimulatedServers> servers) {
-		return new StoreHistory(seed, servers).run();
+		return new StoreHistory(seed, servers, Traffic::any).run();
+	}
+
+	public static Verdict run(long seed, Function<VirtualTime, SimulatedServers> servers, Traffic traffic) {
+		return new StoreHistory(seed, servers, (random) -> traffic).run();
 	}
 
 	/**
@@ -96,10 +101,20 @@ public final class StoreHistory {
 	 * violate no rule. Reports all failing seeds, because a long run takes minutes.
 	 */
 	public static List<Verdict> simulate(LongStream seeds, Function<VirtualTime, SimulatedServers> servers) {
+		return simulateEach(seeds, (seed) -> run(seed, servers));
+	}
+
+	/** Does the same with one kind of traffic. */
+	public static List<Verdict> simulate(LongStream seeds, Function<VirtualTime, SimulatedServers> servers,
+			Traffic traffic) {
+		return simulateEach(seeds, (seed) -> run(seed, servers, traffic));
+	}
+
+	private static List<Verdict> simulateEach(LongStream seeds, LongFunction<Verdict> history) {
 		Long only = Long.getLong("simulation.seed");
 		Map<Long, List<String>> violations = new ConcurrentSkipListMap<>();
 		List<Verdict> verdicts = ((only != null) ? LongStream.of(only) : seeds).parallel().mapToObj((seed) -> {
-			Verdict verdict = run(seed, servers);
+			Verdict verdict = history.apply(seed);
 			violations.put(seed, verdict.violations());
 			return verdict;
 		}).toList();

@@ -68,18 +68,20 @@ class StorePlantedBugsTests {
 				ChangedEngine.ofSupport(bug.file, bug.original, bug.replacement));
 		String servers = bug.file.startsWith("log/") ? "log.LogServers" : "record.RecordServers";
 		assertThat(LongStream.range(0, 400).anyMatch((seed) -> {
-			List<String> violations = ReflectionTestUtils.invokeMethod(changed, "violations", servers, seed);
+			List<String> violations = ReflectionTestUtils.invokeMethod(changed, "violations", servers, seed,
+					bug.file.contains("OwnGroups"));
 			return Objects.requireNonNull(violations).stream().anyMatch((found) -> found.matches(bug.violation + ".*"));
 		})).isTrue();
 	}
 
 	/** Runs in the class loader of the changed store. */
-	static List<String> violations(String servers, long seed) throws ReflectiveOperationException {
+	static List<String> violations(String servers, long seed, boolean manyPermits) throws ReflectiveOperationException {
 		Constructor<?> constructor = Class.forName("dev.distributedlock.store." + servers)
 			.getDeclaredConstructor(VirtualTime.class);
 		Function<VirtualTime, SimulatedServers> factory = (
 				time) -> (SimulatedServers) BeanUtils.instantiateClass(constructor, time);
-		return StoreHistory.run(seed, factory).violations();
+		return (manyPermits ? StoreHistory.run(seed, factory, Traffic.MANY_PERMITS) : StoreHistory.run(seed, factory))
+			.violations();
 	}
 
 	enum Bug {
@@ -94,6 +96,18 @@ class StorePlantedBugsTests {
 
 		CLAIM_COUNTS_FROM_A_RESTART("record/RecordSnapshot.java", "elapsed = stamp.age();", "",
 				"a job that is due is skipped"),
+
+		GROUP_COUNTS_TOO_FEW_PERMITS("record/OwnGroups.java", "oldest.maxHolders(), members.size()",
+				"oldest.maxHolders(), 2", "\\d+ holders of at most"),
+
+		GROUP_FORGETS_ITS_LIMIT("record/OwnGroups.java", "oldest.maxHolders(), members.size()",
+				"LockRequest.SHARED, members.size()", "\\d+ holders of at most 36"),
+
+		MEMBERS_GET_THE_TOKEN_OF_THEIR_GROUP("record/OwnGroups.java", "member.first() + by", "stored.first()",
+				"lost after only|two holders with one token"),
+
+		GROUP_OF_A_DEAD_INSTANCE_STAYS("record/OwnGroups.java", "oldest.since(), until,",
+				"oldest.since(), until + 60_000_000,", "held for a dead process"),
 
 		DOWNTIME_DOES_NOT_COUNT("log/LockStateMachine.java", "if (newLeader)", "if (false)",
 				"a job that is due is skipped"),

@@ -20,9 +20,9 @@ import java.util.Random;
 import dev.distributedlock.LockRequest;
 
 /**
- * The kinds of callers that compete for a lock. In all but the first, many short calls
- * keep changing a lock while a few holders need renewals. Those arrive during a lull, in
- * which even a distant node can acquire the lock.
+ * The kinds of callers that compete for a lock. In all but the first, many calls keep
+ * changing a lock while a few holders need renewals. Those arrive during a lull, in which
+ * even a distant node can acquire the lock.
  */
 public enum Traffic {
 
@@ -36,11 +36,23 @@ public enum Traffic {
 	PERMITS,
 
 	/** Exclusive locks, for which callers wait only briefly. */
-	IMPATIENT;
+	IMPATIENT,
+
+	/** A semaphore that is often exhausted, with enough holders to form groups. */
+	MANY_PERMITS;
+
+	/** Returns one of the kinds that all stores get. The last one is slow to simulate. */
+	static Traffic any(Random random) {
+		return (random.nextInt(3) == 0) ? MIXED : values()[random.nextInt(MANY_PERMITS.ordinal())];
+	}
 
 	/** Returns how many callers a node has at a time. Eight readers form a group. */
 	int maxCallers() {
-		return (this == READERS) ? 24 : (this == PERMITS) ? 12 : 5;
+		return switch (this) {
+			case READERS, MANY_PERMITS -> 24;
+			case PERMITS -> 12;
+			case MIXED, IMPATIENT -> 5;
+		};
 	}
 
 	private boolean isLull(long now) {
@@ -66,12 +78,14 @@ public enum Traffic {
 			case READERS -> (random.nextInt(2000) == 0) ? exclusive : exclusive.shared();
 			case PERMITS -> exclusive.permits(40);
 			case IMPATIENT -> exclusive;
+			case MANY_PERMITS -> exclusive.permits((random.nextInt(20) == 0) ? 36 : 40);
 		};
 	}
 
 	int holdMillis(long now, Random random) {
 		if (this != MIXED) {
-			return random.nextInt((isLull(now) && (this == READERS || random.nextBoolean())) ? 25_000 : 15);
+			int usual = (this == MANY_PERMITS) ? 2_000 : 15;
+			return random.nextInt((isLull(now) && (this == READERS || random.nextBoolean())) ? 25_000 : usual);
 		}
 		return random.nextInt((random.nextInt(25) == 0) ? 6000 : (random.nextInt(4) == 0) ? 1500 : 15);
 	}

@@ -15,11 +15,15 @@
  */
 package dev.distributedlock.store.record;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -32,16 +36,17 @@ import dev.distributedlock.store.state.RecordWaiter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the readers of this instance as one holder or waiter, so that the size of a
- * record depends on the number of instances and not on the number of readers. Times are
- * in microseconds. Confined to the thread of its {@link RecordCalls}.
+ * Stores many readers or permit holders of this instance as one entry, so that the size
+ * of a record depends on the number of instances and not on the number of callers. Times
+ * are in microseconds. Confined to the thread of its {@link RecordCalls}.
  */
 final class OwnGroups {
 
 	/*-
 	 * Only this instance knows the members of its groups. It expands them before each decision,
-	 * so each reader keeps its own lease, token and place in the queue, and collapses them before
-	 * each write. Other instances see one reader with a count.
+	 * so each member keeps its own lease, token and place in the queue, and collapses them before
+	 * each write. Other instances see one holder or waiter with a count. Only readers wait as a
+	 * group, because callers with permits are not granted the lock together.
 	 *
 	 * Each write creates new groups with new names. A write without a response may or may not
 	 * have happened, and the name in the record then tells which members it has.
@@ -50,13 +55,22 @@ final class OwnGroups {
 	 * forgotten, they would be reported as lost, and the group would expire like a dead holder.
 	 * Members with a much shorter lease form another group: other instances could not see that
 	 * their renewals are overdue.
+	 *
+	 * A permit that only serves a minimum hold time stays on its own. A rate limit depends on its
+	 * exact end, which other instances take from its stamp, even after a restart.
 	 */
 
 	/**
 	 * Below this number, readers are stored individually, so that operators can see each
 	 * of them.
 	 */
-	private static final int MIN_MEMBERS = 8;
+	private static final int MIN_READERS = 8;
+
+	/** The same for permits, but for the holders of all instances together. */
+	private static final int MIN_PERMITS = 32;
+
+	/** How much later than its own lease ends other instances may get a permit back. */
+	private static final long LATEST_RETURN = TimeUnit.SECONDS.toMicros(1);
 
 	/** How long a write that got no response may still take to reach the store. */
 	private static final long LATEST_ARRIVAL = TimeUnit.MINUTES.toMicros(1);
@@ -112,10 +126,13 @@ final class OwnGroups {
 		return group;
 	}
 
-	/** Replaces the readers of this instance with groups, where there are many. */
-	LockRecord collapse(LockRecord lock, long now) {
+	/**
+	 * Replaces the owners of this instance with groups, where there are many.
+	 * @param unused whether an owner's lease only serves a minimum hold time
+	 */
+	LockRecord collapse(LockRecord lock, Predicate<String> unused, long now) {
 		this.groups.values().removeIf((group) -> !group.stored && now - group.createdAt > LATEST_ARRIVAL);
-		if (lock.holders().size() < MIN_MEMBERS && lock.waiting() < MIN_MEMBERS) {
+		if (lock.holders().size() < MIN_READERS && lock.waiting() < MIN_READERS) {
 			return lock;
 		}
 		List<RecordWaiter> waiters = new ArrayList<>();
@@ -133,44 +150,57 @@ final class OwnGroups {
 			}
 		}
 		waiters.addAll(collapseWaiters(readers, now));
-		return new LockRecord(collapseHolders(lock.holders(), now), waiters, lock.lastToken());
+		return new LockRecord(collapseHolders(lock.holders(), unused, now), waiters, lock.lastToken());
 	}
 
-	private List<RecordHolder> collapseHolders(List<RecordHolder> holders, long now) {
-		List<RecordHolder> members = new ArrayList<>();
+	private List<RecordHolder> collapseHolders(List<RecordHolder> holders, Predicate<String> unused, long now) {
+		boolean many = holders.stream().mapToInt(RecordHolder::count).sum() >= MIN_PERMITS;
+		Map<Integer, List<RecordHolder>> byLimit = new TreeMap<>();
 		List<RecordHolder> result = new ArrayList<>();
-		holders
-			.forEach((holder) -> (isOwnReader(holder.address(), holder.maxHolders(), holder.count()) ? members : result)
-				.add(holder));
-		if (members.size() < MIN_MEMBERS) {
-			return holders;
+		for (RecordHolder holder : holders) {
+			if (isOwn(holder.address(), holder.count())
+					&& (holder.maxHolders() == LockRequest.SHARED || (many && !unused.test(holder.owner())))) {
+				byLimit.computeIfAbsent(holder.maxHolders(), (limit) -> new ArrayList<>()).add(holder);
+			}
+			else {
+				result.add(holder);
+			}
 		}
-		while (!members.isEmpty()) {
-			long until = members.stream().mapToLong(RecordHolder::until).max().orElseThrow();
-			Predicate<RecordHolder> similar = (member) -> until - member.until() <= Math.max(0, until - now) / 3;
-			result.addAll(group(members.stream().filter(similar).toList(), now, until));
-			members.removeIf(similar);
+		byLimit.forEach((limit, members) -> result.addAll((limit == LockRequest.SHARED)
+				? groupByEnd(members, MIN_READERS, Long.MAX_VALUE, now) : groupByEnd(members, 2, LATEST_RETURN, now)));
+		return (result.size() < holders.size()) ? result : holders;
+	}
+
+	/** Groups those holders whose leases end at about the same time. */
+	private List<RecordHolder> groupByEnd(List<RecordHolder> holders, int minMembers, long maxSpread, long now) {
+		Deque<RecordHolder> rest = new ArrayDeque<>(
+				holders.stream().sorted(Comparator.comparingLong(RecordHolder::until)).toList());
+		List<RecordHolder> result = new ArrayList<>();
+		while (!rest.isEmpty()) {
+			long until = rest.getLast().until();
+			long earliest = until - Math.min(Math.max(0, until - now) / 3, maxSpread);
+			List<RecordHolder> members = new ArrayList<>();
+			while (!rest.isEmpty() && rest.getLast().until() >= earliest) {
+				members.add(rest.removeLast());
+			}
+			members.sort(Comparator.comparingLong(RecordHolder::first));
+			result.addAll((members.size() < minMembers) ? members : List.of(group(members, now, until)));
 		}
 		return result;
 	}
 
-	private List<RecordHolder> group(List<RecordHolder> members, long now, long until) {
-		if (members.size() < MIN_MEMBERS) {
-			return members;
-		}
+	private RecordHolder group(List<RecordHolder> members, long now, long until) {
 		Group group = new Group(members, List.of(), now, until);
 		RecordHolder oldest = members.get(0);
-		return List.of(new RecordHolder(add(group), oldest.instance(), this.address, oldest.first(), group.lastToken(),
-				oldest.since(), until, LockRequest.SHARED, members.size()));
+		return new RecordHolder(add(group), oldest.instance(), this.address, oldest.first(), group.lastToken(),
+				oldest.since(), until, oldest.maxHolders(), members.size());
 	}
 
 	private List<RecordWaiter> collapseWaiters(List<RecordWaiter> readers, long now) {
 		List<RecordWaiter> members = new ArrayList<>();
 		List<RecordWaiter> result = new ArrayList<>();
-		readers
-			.forEach((waiter) -> (isOwnReader(waiter.address(), waiter.maxHolders(), waiter.count()) ? members : result)
-				.add(waiter));
-		if (members.size() < MIN_MEMBERS) {
+		readers.forEach((waiter) -> (isOwn(waiter.address(), waiter.count()) ? members : result).add(waiter));
+		if (members.size() < MIN_READERS) {
 			return readers;
 		}
 		Group group = new Group(List.of(), members, now, now + RecordQueue.FORGET_AFTER + LockRecord.CLAIM);
@@ -180,12 +210,12 @@ final class OwnGroups {
 		return result;
 	}
 
-	private boolean isOwnReader(String address, int maxHolders, int count) {
-		return maxHolders == LockRequest.SHARED && count == 1 && address.equals(this.address);
+	private boolean isOwn(String address, int count) {
+		return count == 1 && address.equals(this.address);
 	}
 
 	private String add(Group group) {
-		String name = "readers-" + Long.toHexString(this.random.nextLong());
+		String name = "group-" + Long.toHexString(this.random.nextLong());
 		this.groups.put(name, group);
 		return name;
 	}

@@ -35,6 +35,7 @@ import dev.distributedlock.store.state.RecordHolder;
 import dev.distributedlock.store.state.RecordQueue;
 import dev.distributedlock.store.state.RecordWaiter;
 import dev.distributedlock.store.state.WaiterLiveness;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stored value of a lock, and its times by the clock of this instance. Immutable.
@@ -145,6 +146,15 @@ final class RecordSnapshot {
 	boolean isOnlyKept(Now now) {
 		return !this.holders.isEmpty() && this.holders.stream()
 			.allMatch((holder) -> stamp(holder.owner()).text().endsWith(UNUSED) && !holder.isOver(now.micros()));
+	}
+
+	/**
+	 * Returns whether a holder's lease only serves a minimum hold time.
+	 * @param command the command that is about to set that lease, if any
+	 */
+	boolean isUnused(String owner, @Nullable RecordCommand<?> command) {
+		Stamp stamp = this.stamps.get(owner);
+		return (command != null) ? command.kind == Kind.SHORTENING : stamp != null && stamp.text().endsWith(UNUSED);
 	}
 
 	/**

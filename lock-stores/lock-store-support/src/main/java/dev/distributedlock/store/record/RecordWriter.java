@@ -94,9 +94,9 @@ final class RecordWriter {
 	private @Nullable Round round;
 
 	/**
-	 * Whether a round with groups of readers has failed, and no response has arrived
-	 * since. The record is then read before the next decision: only a read shows which of
-	 * the groups are stored, and a long outage would make this instance forget them.
+	 * Whether a round with groups has failed, and no response has arrived since. The
+	 * record is then read before the next decision: only a read shows which of the groups
+	 * are stored, and a long outage would make this instance forget them.
 	 */
 	private boolean inDoubt;
 
@@ -255,8 +255,8 @@ final class RecordWriter {
 		private @Nullable Swap decide() {
 			RecordSnapshot seen = RecordWriter.this.seen;
 			Now now = RecordWriter.this.calls.now();
-			LockRecord lock = RecordWriter.this.tickets
-				.extend(RecordWriter.this.groups.expand(seen.lock(now.micros())), seen, now.micros());
+			LockRecord lock = RecordWriter.this.tickets.extend(RecordWriter.this.groups.expand(seen.lock(now.micros())),
+					seen, now.micros());
 			RecordTime time = new RecordTime(now.micros(), RecordWriter.this.tokens.least(seen.stored(), lock));
 			Map<String, RecordCommand<?>> confirmed = new HashMap<>();
 			for (RecordCommand<?> command : this.commands) {
@@ -272,11 +272,13 @@ final class RecordWriter {
 			}
 			Division division = RecordWriter.this.tickets.divide(lock, seen);
 			this.change = division.change();
-			return new Swap(RecordWriter.this.key, seen.stored(),
-					removes ? null
-							: seen.write(RecordWriter.this.groups.collapse(division.stored(), now.micros()),
-									division.open(), confirmed, now, RecordWriter.this.calls.skewDetector()),
-					RecordWriter.this.name);
+			String next = null;
+			if (!removes) {
+				LockRecord stored = RecordWriter.this.groups.collapse(division.stored(),
+						(owner) -> seen.isUnused(owner, confirmed.get(owner)), now.micros());
+				next = seen.write(stored, division.open(), confirmed, now, RecordWriter.this.calls.skewDetector());
+			}
+			return new Swap(RecordWriter.this.key, seen.stored(), next, RecordWriter.this.name);
 		}
 
 		/** Sends the commands, unless other instances should have a turn first. */

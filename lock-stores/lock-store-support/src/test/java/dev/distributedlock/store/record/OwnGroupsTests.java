@@ -63,12 +63,20 @@ class OwnGroupsTests {
 	}
 
 	private List<Long> read(LockStore instance, String name, int count, Duration lease) {
+		return acquire(instance, name, count, lease, LockRequest.SHARED);
+	}
+
+	private List<Long> acquire(LockStore instance, String name, int count, Duration lease, int maxHolders) {
 		return IntStream.range(0, count)
-			.mapToObj((i) -> send(instance, name + i, lease, LockRequest.SHARED))
+			.mapToObj((i) -> send(instance, name + i, lease, maxHolders))
 			.toList()
 			.stream()
 			.map((answer) -> ((Acquired) this.world.await(answer)).token())
 			.toList();
+	}
+
+	private List<LockHolder> listedHolders() {
+		return this.world.await(this.other.list(null, 10)).get(0).holders();
 	}
 
 	private int size() {
@@ -143,6 +151,93 @@ class OwnGroupsTests {
 
 		assertThat(attempt(this.other, "permit", 20)).isInstanceOf(Denied.class);
 		assertThat(attempt(this.other, "permit", 21)).isInstanceOf(Acquired.class);
+	}
+
+	@Test
+	void eachPermitKeepsItsTokenAndCountsTowardTheLimit() {
+		List<Long> tokens = acquire(this.one, "permit-", 60, LEASE, 100);
+		acquire(this.other, "other-", 40, LEASE, 100);
+
+		assertThat(size()).isLessThan(500);
+		assertThat(tokens).isSorted().doesNotHaveDuplicates();
+		assertThat(attempt(this.other, "reader", LockRequest.SHARED)).isInstanceOf(Denied.class);
+		assertThat(this.world.await(this.one.renew(KEY, "permit-7", tokens.get(8), LEASE))).isFalse();
+		for (int i = 0; i < 60; i++) {
+			assertThat(attempt(this.other, "next-" + i, 100)).isInstanceOf(Denied.class);
+			assertThat(this.world.await(this.one.release(KEY, "permit-" + i, tokens.get(i)))).isTrue();
+			assertThat(attempt(this.other, "next-" + i, 100)).isInstanceOf(Acquired.class);
+		}
+	}
+
+	@Test
+	void operatorSeesEachPermitOfASmallSemaphore() {
+		List<Long> tokens = acquire(this.one, "permit-", 31, LEASE, 100);
+		assertThat(listedHolders()).hasSize(31);
+
+		attempt(this.one, "another", 100);
+
+		assertThat(listedHolders()).singleElement().satisfies((group) -> {
+			assertThat(group.token()).isEqualTo(tokens.get(0));
+			assertThat(group.others()).isEqualTo(31);
+		});
+	}
+
+	@Test
+	void revocationByAnotherInstanceEndsAGroupOfPermits() {
+		List<Long> tokens = acquire(this.one, "permit-", 40, LEASE, 100);
+
+		assertThat(this.world.await(this.other.revoke(KEY, tokens.get(1)))).isFalse();
+		assertThat(this.world.await(this.other.revoke(KEY, tokens.get(0)))).isTrue();
+
+		assertThat(this.world.await(this.one.renew(KEY, "permit-5", tokens.get(5), LEASE))).isFalse();
+	}
+
+	@Test
+	void revocationByTheOwnInstanceEndsOnePermit() {
+		List<Long> tokens = acquire(this.one, "permit-", 40, LEASE, 100);
+
+		assertThat(this.world.await(this.one.revoke(KEY, tokens.get(0)))).isTrue();
+		assertThat(this.world.await(this.one.revoke(KEY, tokens.get(5)))).isTrue();
+
+		assertThat(this.world.await(this.one.renew(KEY, "permit-5", tokens.get(5), LEASE))).isFalse();
+		assertThat(this.world.await(this.one.renew(KEY, "permit-6", tokens.get(6), LEASE))).isTrue();
+	}
+
+	@Test
+	void strictestLimitOfAMemberAppliesToOtherInstances() {
+		acquire(this.one, "wide-", 38, LEASE, 100);
+		acquire(this.one, "strict-", 2, LEASE, 40);
+
+		assertThat(attempt(this.other, "next", 100)).isInstanceOf(Denied.class);
+	}
+
+	@Test
+	void permitsOfADeadInstanceReturnWithinASecondOfTheirOwnLeases() {
+		Duration lease = Duration.ofMinutes(5);
+		acquire(this.one, "early-", 20, lease, 40);
+		acquire(this.one, "late-", 20, lease.plusSeconds(3), 40);
+		assertThat(attempt(this.other, "next", 40)).isInstanceOf(Denied.class);
+
+		this.world.advance(lease.minusSeconds(1));
+		assertThat(attempt(this.other, "next", 40)).isInstanceOf(Denied.class);
+		this.world.advance(Duration.ofSeconds(2));
+
+		acquire(this.other, "next-", 20, LEASE, 40);
+		assertThat(attempt(this.other, "next", 40)).isInstanceOf(Denied.class);
+	}
+
+	/** An instance counts a group's lease from when it first sees it. */
+	@Test
+	void minimumHoldTimesOfManyPermitsEndOnTimeForANewInstance() {
+		acquire(this.one, "permit-", 40, Duration.ofMinutes(10), 40);
+		for (int i = 0; i < 40; i++) {
+			this.world.await(this.one.shorten(KEY, "permit-" + i, Duration.ofMinutes(5)));
+		}
+		this.one.close();
+		this.other.close();
+		this.world.advance(Duration.ofMinutes(5).plusSeconds(1));
+
+		assertThat(acquire(this.world.instance(Duration.ZERO), "next-", 40, LEASE, 40)).hasSize(40);
 	}
 
 	@Test

@@ -117,7 +117,7 @@ final class RecordClient implements RecordStore, WaitingRoom {
 	}
 
 	private Outcome write(Swap swap, Change change) {
-		Outcome outcome = this.servers.write(this.node, swap, change);
+		Outcome outcome = this.servers.write(this.node, this.checks, swap, change);
 		this.checks.changed(swap.key());
 		return outcome;
 	}

@@ -151,7 +151,7 @@ final class RecordServers implements SimulatedServers {
 		this.clients.forEach((client) -> client.interrupt(nanos));
 	}
 
-	Outcome write(SimulatedNode node, Swap swap, Change change) {
+	Outcome write(SimulatedNode node, HistoryChecks checks, Swap swap, Change change) {
 		this.data.skip(this.versionsFollowAClock ? (this.time.now() - this.lastWriteAt) / 1_000 : 0);
 		this.lastWriteAt = this.time.now();
 		Outcome outcome = this.data.write(swap, change);
@@ -161,12 +161,13 @@ final class RecordServers implements SimulatedServers {
 					+ (outcome.written() ? " writes " + swap.key() + "\n" + swap.next() : " is rejected"));
 		}
 		if (outcome.written()) {
-			this.leases.put(swap.key(),
-					Objects.toString(swap.next(), "")
-						.lines()
-						.filter((line) -> line.startsWith("holder "))
-						.map((line) -> lease(line.split(" ", -1)))
-						.toList());
+			List<String[]> holders = Objects.toString(swap.next(), "")
+				.lines()
+				.filter((line) -> line.startsWith("holder "))
+				.map((line) -> line.split(" ", -1))
+				.toList();
+			this.leases.put(swap.key(), holders.stream().map(this::lease).toList());
+			holders.forEach((words) -> checks.keeps(words[3]));
 			this.clients.forEach((client) -> client.written(swap.key(), outcome.stored(), change.notified()));
 		}
 		return outcome;
@@ -174,8 +175,8 @@ final class RecordServers implements SimulatedServers {
 
 	private Lease lease(String[] words) {
 		long since = this.stampedAt.computeIfAbsent(words[1] + words[2], (stamp) -> this.time.now());
-		// Only its instance knows the members of a group of readers.
-		String owner = words[1].startsWith("readers-") ? words[3] + "-" : words[1];
+		// Only its instance knows the members of a group.
+		String owner = words[1].startsWith("group-") ? words[3] + "-" : words[1];
 		return new Lease(owner, since, since + Long.parseLong(words[9]) * 1_000);
 	}
 

@@ -20,6 +20,7 @@ import java.util.stream.LongStream;
 
 import dev.distributedlock.engine.StoreHistory;
 import dev.distributedlock.engine.StoreHistory.Verdict;
+import dev.distributedlock.engine.Traffic;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -62,6 +63,17 @@ class RecordSimulatorTests {
 		assertThat(sections).isGreaterThan(200_000);
 		assertThat(verdicts.stream().mapToInt(Verdict::excused).sum()).isLessThan(sections / 100);
 		assertThat(verdicts.stream().mapToInt(Verdict::runs).sum()).isGreaterThan(2_000);
+	}
+
+	@Test
+	void guaranteesHoldWithManyPermits() {
+		StoreHistory.simulate(LongStream.range(0, 3), RecordServers::new, Traffic.MANY_PERMITS);
+	}
+
+	@Test
+	@Tag("proof")
+	void guaranteesHoldWithManyPermitsInALongRun() {
+		StoreHistory.simulate(LongStream.range(0, 150), RecordServers::new, Traffic.MANY_PERMITS);
 	}
 
 	@Test
