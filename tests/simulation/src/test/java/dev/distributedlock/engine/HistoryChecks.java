@@ -175,7 +175,8 @@ public final class HistoryChecks {
 			if (other.section() != fresh.section() && other.key().equals(fresh.key()) && other.believes()
 					&& !other.isForgotten(this.store) && !fresh.isForgotten(this.store)) {
 				holders.add(other);
-				if (other.section().token == fresh.section().token) {
+				// On Redlock, readers that are granted at the same time may share one.
+				if (other.section().token == fresh.section().token && fresh.maxHolders() != LockRequest.SHARED) {
 					violation("two holders with one token: " + other + " and " + fresh);
 				}
 				limit = Math.min(limit, other.maxHolders());
