@@ -89,11 +89,12 @@ public final class ChangedEngine extends ClassLoader {
 	}
 
 	/**
-	 * Does the same for the record store or the log store.
+	 * Does the same for the record store, the log store or the Redlock store.
 	 * @param file the path of a source, such as {@code log/LogTime.java}
 	 */
-	public static ChangedEngine ofSupport(String file, String original, String replacement) throws IOException {
-		Path source = Path.of("../../lock-stores/lock-store-support/src/main/java", STORES, file);
+	public static ChangedEngine ofStore(String file, String original, String replacement) throws IOException {
+		String module = file.startsWith("redlock/") ? "lock-store-redlock" : "lock-store-support";
+		Path source = Path.of("../../lock-stores", module, "src/main/java", STORES, file);
 		String type = source.getFileName().toString().replace(".java", "");
 		return new ChangedEngine(compile(Map.of(type, replaceOnce(readCode(source), original, replacement))));
 	}
@@ -142,7 +143,7 @@ public final class ChangedEngine extends ClassLoader {
 
 	@Override
 	protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-		if (Stream.of(ENGINE, REDIS, STORES + "record/", STORES + "log/")
+		if (Stream.of(ENGINE, REDIS, STORES + "record/", STORES + "log/", STORES + "redlock/")
 			.noneMatch(name.replace('.', '/')::startsWith)) {
 			return super.loadClass(name, resolve);
 		}

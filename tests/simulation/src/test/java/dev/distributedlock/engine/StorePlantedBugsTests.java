@@ -37,7 +37,7 @@ import org.springframework.util.ClassUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that {@link StoreHistory} finds bugs in the record store and the log store.
+ * Tests that {@link StoreHistory} finds bugs in the record, log and Redlock stores.
  */
 @Tag("merge")
 class StorePlantedBugsTests {
@@ -65,8 +65,12 @@ class StorePlantedBugsTests {
 	@EnumSource
 	void bugIsFound(Bug bug) throws IOException {
 		Class<?> changed = ClassUtils.resolveClassName(getClass().getName(),
-				ChangedEngine.ofSupport(bug.file, bug.original, bug.replacement));
-		String servers = bug.file.startsWith("log/") ? "log.LogServers" : "record.RecordServers";
+				ChangedEngine.ofStore(bug.file, bug.original, bug.replacement));
+		String servers = switch (bug.file.substring(0, bug.file.indexOf('/'))) {
+			case "log" -> "log.LogServers";
+			case "redlock" -> "redlock.SimulatedQuorum";
+			default -> "record.RecordServers";
+		};
 		assertThat(LongStream.range(0, 400).anyMatch((seed) -> {
 			List<String> violations = ReflectionTestUtils.invokeMethod(changed, "violations", servers, seed,
 					bug.file.contains("OwnGroups"));
@@ -108,6 +112,9 @@ class StorePlantedBugsTests {
 
 		GROUP_OF_A_DEAD_INSTANCE_STAYS("record/OwnGroups.java", "oldest.since(), until,",
 				"oldest.since(), until + 60_000_000,", "held for a dead process"),
+
+		RESTARTED_SERVER_VOTES_AGAINST_A_HOLDER("redlock/Quorum.java",
+				".filter((store) -> this.members.get(store).mayVote()).count()", ".count()", "lost after only"),
 
 		DOWNTIME_DOES_NOT_COUNT("log/LockStateMachine.java", "if (newLeader)", "if (false)",
 				"a job that is due is skipped"),
