@@ -87,6 +87,10 @@ final class ReactiveLockExceptionAdvice {
 		DistributedLockException ex = this.handler.unwrap(thrown);
 		Exception handled = (ex != null) ? ex : thrown;
 		HandlerMethod own = this.application.own(handled, ex != null, controller);
+		// A stream that fails after its first element has already sent its status.
+		if (ex != null && own == null && exchange.getResponse().isCommitted()) {
+			return Mono.error(thrown);
+		}
 		Mono<HandlerResult> result;
 		if (own != null && (needsController(own) || !own.equals(this.application.first(thrown, null)))) {
 			result = invoke(own, handled, controller, exchange);

@@ -30,7 +30,9 @@ import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StaleTokenException;
 import dev.distributedlock.internal.call.LockLosses;
+import reactor.core.publisher.Flux;
 
+import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
@@ -64,6 +66,11 @@ class FailingShop {
 	@GetMapping("/own/later/{how}")
 	CompletableFuture<String> failLaterWithOwnException(@PathVariable String how) {
 		return CompletableFuture.failedFuture(new IllegalStateException("charged, but not booked", failure(how)));
+	}
+
+	@GetMapping(path = "/stream/{how}", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
+	Flux<String> failAfterAnElement(@PathVariable String how) {
+		return Flux.just("first").concatWith(Flux.error(failure(how)));
 	}
 
 	private static DistributedLockException failure(String how) {

@@ -23,6 +23,8 @@ import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockShutdownException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,6 +40,8 @@ import org.springframework.boot.http.codec.autoconfigure.CodecsAutoConfiguration
 import org.springframework.boot.http.converter.autoconfigure.HttpMessageConvertersAutoConfiguration;
 import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
 import org.springframework.boot.reactor.netty.autoconfigure.NettyReactiveWebServerAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.tomcat.autoconfigure.servlet.TomcatServletWebServerAutoConfiguration;
 import org.springframework.boot.webflux.autoconfigure.HttpHandlerAutoConfiguration;
 import org.springframework.boot.webflux.autoconfigure.WebFluxAutoConfiguration;
@@ -62,6 +66,7 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.method.HandlerMethod;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /** Tests with a servlet and a reactive application on real ports. */
 @Tag("merge")
@@ -214,6 +219,15 @@ class LockProblemDetailsIntegrationTests {
 					.isEqualTo("charged, but not booked");
 			}
 		}
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void committedReactiveResponseIsAborted(CapturedOutput output) {
+		try (Running running = new Running(Reactive.class)) {
+			assertThatException().isThrownBy(() -> running.get("/stream/lock-lost").expectBody().returnResult());
+		}
+		assertThat(output).contains("was lost").doesNotContain("Answered with", "Failure in @ExceptionHandler");
 	}
 
 	private static void contains(String text, String part) {
