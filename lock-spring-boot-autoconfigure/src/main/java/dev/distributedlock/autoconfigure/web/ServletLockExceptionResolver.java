@@ -83,6 +83,10 @@ final class ServletLockExceptionResolver implements HandlerExceptionResolver, Or
 		if (own != null || ex == null) {
 			return null;
 		}
+		if (response.isCommitted()) {
+			// A stream has already sent its status, so the container has to abort it.
+			throw ex;
+		}
 		String accepted = request.getHeader(HttpHeaders.ACCEPT);
 		return (accepted != null && accepted.startsWith(MediaType.TEXT_HTML_VALUE))
 				? page(request, response, this.handler.respond(ex))

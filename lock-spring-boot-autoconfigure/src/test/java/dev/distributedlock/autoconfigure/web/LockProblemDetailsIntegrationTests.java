@@ -23,7 +23,6 @@ import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockShutdownException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -221,10 +220,11 @@ class LockProblemDetailsIntegrationTests {
 		}
 	}
 
-	@Test
+	@ParameterizedTest
+	@MethodSource("applications")
 	@ExtendWith(OutputCaptureExtension.class)
-	void committedReactiveResponseIsAborted(CapturedOutput output) {
-		try (Running running = new Running(Reactive.class)) {
+	void committedResponseIsAborted(Class<?> application, CapturedOutput output) {
+		try (Running running = new Running(application)) {
 			assertThatException().isThrownBy(() -> running.get("/stream/lock-lost").expectBody().returnResult());
 		}
 		assertThat(output).contains("was lost").doesNotContain("Answered with", "Failure in @ExceptionHandler");
