@@ -119,6 +119,13 @@ class CallerOperatorsTests {
 		});
 	}
 
+	/** The inner call is reentrant, so it starts on the thread that emits. */
+	@Test
+	void publisherThatAnOperatorStartsDoesNotShareTheLockOfTheStream() {
+		with((account) -> assertWaitsForItself(account.feed(() -> account.pending(() -> Flux.range(0, 3))
+			.concatMap((i) -> account.feed(() -> Flux.just(i).doOnNext((same) -> account.blocking()))))));
+	}
+
 	@Test
 	void callerKeepsItsOwnLock() {
 		with((account) -> {

@@ -84,6 +84,26 @@ class LaterCallsTests {
 		});
 	}
 
+	/** The transaction keeps only the lease of the first call. */
+	@Test
+	void thirdCallHasItsTurnWhenTheSecondOneEnds() {
+		inTransaction((test) -> {
+			test.orders.blocking(() -> 1);
+			CompletableFuture<Long> second = new CompletableFuture<>();
+			var ignored = test.orders.future(() -> second);
+			test.whenWaiting(() -> second.complete(1L));
+			assertThat(test.orders.blocking(second::isDone)).isTrue();
+		});
+	}
+
+	@Test
+	void laterCallHasItsTurnWhenTheMinimumHoldTimeEnds() {
+		inTransaction((test) -> {
+			long token = test.orders.forHalfASecond();
+			assertThat(test.orders.blocking(LockContext::current).token()).isEqualTo(token);
+		});
+	}
+
 	@Test
 	void laterCallOfAFairLockHasItsTurnBeforeOtherWaiters() {
 		inTransaction((test) -> {
@@ -236,6 +256,14 @@ class LaterCallsTests {
 	}
 
 	@Test
+	void keptPermitDoesNotAdmitAnExclusiveCall() {
+		inTransaction((test) -> {
+			test.orders.withPermit();
+			assertThatExceptionOfType(LockDeadlockException.class).isThrownBy(() -> test.orders.blocking(() -> 1));
+		});
+	}
+
+	@Test
 	void operatorAfterAMonoHasATurnToo() {
 		inTransaction((test) -> {
 			test.orders.blocking(() -> 1);
@@ -373,6 +401,15 @@ class LaterCallsTests {
 		@DistributedLock(name = "orders", mode = LockMode.SHARED)
 		public <T> T reading(Supplier<T> body) {
 			return body.get();
+		}
+
+		@DistributedLock(name = "orders", permits = 2)
+		public void withPermit() {
+		}
+
+		@DistributedLock(name = "orders", holdAtLeast = "500ms")
+		public long forHalfASecond() {
+			return LockContext.current().token();
 		}
 
 		@DistributedLock(name = "orders", holdAtLeast = "1h")

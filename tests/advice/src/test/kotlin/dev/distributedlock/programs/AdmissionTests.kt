@@ -21,6 +21,7 @@ import kotlinx.coroutines.flow.flow
 import kotlinx.coroutines.future.await
 import kotlinx.coroutines.reactor.mono
 import org.assertj.core.api.Assertions.assertThat
+import org.awaitility.Awaitility.await
 import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 import org.springframework.transaction.reactive.TransactionalOperator
@@ -28,6 +29,7 @@ import org.springframework.transaction.support.TransactionTemplate
 import reactor.core.publisher.Mono
 import reactor.util.context.Context
 import reactor.util.context.ContextView
+import java.time.Duration
 import java.util.concurrent.CompletableFuture
 import java.util.concurrent.TimeUnit
 import kotlin.random.Random
@@ -44,6 +46,27 @@ internal class AdmissionTests {
 	@Test
 	@Tag("proof")
 	fun manySequencesAdmitTheSameCalls() = check(40L until 1_500)
+
+	/** Each of the later calls seems to hold the lock that the other one waits for. */
+	@Test
+	fun callsThatWaitForTheirTurnsAreNotInADeadlock() {
+		val time = ManualTime()
+		val database = Database()
+		Application.run(time, "1h", database.threadManager, database.reactiveManager) { application ->
+			val bean = application.locked(Mode.EXCLUSIVE, Propagation.NONE)
+			val keys = listOf("1", "2")
+			val (begun, work, later) = List(3) { CompletableFuture<Unit>() }
+			val first = bean.mono(keys, Mono.fromFuture { begun.complete(Unit); work })
+			val others = Mono.fromFuture(later).flatMapIterable { keys }.flatMap { bean.mono(listOf(it), Mono.just(Unit)) }
+			val transaction = TransactionalOperator.create(application.reactiveManager).transactional(first.and(others)).toFuture()
+			begun.soon()
+			later.complete(Unit)
+			await().until { application.monitor.waiting().size == 2 }
+			repeat(10) { time.advanceOneSecond() }
+			work.complete(Unit)
+			assertThat(transaction).succeedsWithin(Duration.ofSeconds(30))
+		}
+	}
 
 	private fun check(seeds: LongRange) {
 		val time = ManualTime()

@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.programs
 
+import dev.distributedlock.LockLostException
 import dev.distributedlock.internal.call.CallWork
 import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.future.await
@@ -106,6 +107,30 @@ internal class CanceledWorkTests {
 		val start = nextGate()
 		call.dispose()
 		assertHeldUntil(application) { gates.open(start) }
+	}
+
+	@Test
+	fun failedMonoKeepsItsLockWhileItsStartBlocks() = with { application, plain ->
+		val branch = CompletableFuture<Unit>()
+		val call = plain.mono(key, Mono.firstWithSignal(Mono.fromFuture(branch), Mono.fromCallable { gates.block("start") })).toFuture()
+		val start = nextGate()
+		branch.completeExceptionally(IllegalStateException("branch"))
+		eventually { time.advanceOneSecond(); call.isDone }
+		assertHeldUntil(application) { gates.open(start) }
+	}
+
+	@Test
+	fun streamThatHasLostItsLockFailsOnlyAfterItsWorkHasEnded() = with { application, plain ->
+		val element = CompletableFuture<Boolean>()
+		val work = Flux.merge(Mono.fromFuture(element), plain.mono(listOf("2"), gates.mono("nested")).thenReturn(true))
+		val call = plain.flux(key, work).then().toFuture()
+		val nested = nextGate()
+		val held = application.monitor.held().single { it.key().value() == "$LOCK_NAME:1" }
+		application.monitor.revokeGrant(held.key(), held.token())
+		element.complete(true)
+		await().during(Duration.ofMillis(200)).pollInterval(Duration.ofMillis(10)).until { time.advanceOneSecond(); !call.isDone }
+		gates.open(nested)
+		assertThat(call).failsWithin(Duration.ofSeconds(20)).withThrowableThat().withCauseInstanceOf(LockLostException::class.java)
 	}
 
 	@Test
