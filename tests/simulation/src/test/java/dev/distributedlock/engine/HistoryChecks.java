@@ -139,7 +139,7 @@ public final class HistoryChecks {
 		}
 	}
 
-	boolean isCalm(long since) {
+	public boolean isCalm(long since) {
 		return since - this.calmSince > this.settling;
 	}
 

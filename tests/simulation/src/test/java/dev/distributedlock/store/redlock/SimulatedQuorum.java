@@ -303,9 +303,16 @@ final class SimulatedQuorum implements SimulatedServers {
 			return this.name.equals(this.node.prefix());
 		}
 
+		/**
+		 * A cut and a restart are two failures, so they end before calls must succeed.
+		 */
+		private boolean isAimedAt() {
+			return SimulatedQuorum.this.aimed && !this.checks.isCalm(SimulatedQuorum.this.time.now() + timeout());
+		}
+
 		@Override
 		public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
-			if (SimulatedQuorum.this.aimed
+			if (isAimedAt()
 					&& SimulatedQuorum.this.servers.stream().allMatch((server) -> server.hasVotedFor(500 * MS))) {
 				// Leaves the grant with fewer votes, as a rival would.
 				this.connections.get(0).cut(this.node.roundTrip() / 2);
@@ -315,7 +322,7 @@ final class SimulatedQuorum implements SimulatedServers {
 
 		@Override
 		public List<CompletionStage<Boolean>> renewAll(List<RenewCommand> commands) {
-			if (SimulatedQuorum.this.aimed) {
+			if (isAimedAt()) {
 				aim(commands.get(0));
 			}
 			return super.renewAll(commands);
