@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.Ticker;
 import dev.distributedlock.store.log.EntrySender;
 import dev.distributedlock.store.log.LogReader;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.mockito.MockedConstruction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.entry;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
@@ -75,9 +77,26 @@ class EntryReaderTests {
 			consumer.addRecord(entry(partition, 0, 4, 1_000));
 			consumer.addRecord(entry(partition, 1, 5, 90_000));
 		});
+		Follower follower = mock();
+		pollOnce(consumer, follower);
+		then(follower).should().apply(0, 4, 1_000, new byte[0]);
+		then(follower).should().apply(1, 5, 90_000, new byte[0]);
+	}
+
+	@Test
+	void singleDeletedRecordIsReportedWithTheRemedy() {
+		TopicPartition partition = new TopicPartition(KafkaLockStoreOptions.defaults().topic(), 0);
+		MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("none");
+		consumer.updateBeginningOffsets(Map.of(partition, 1L));
+		consumer.updateEndOffsets(Map.of(partition, 2L));
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> pollOnce(consumer, mock()))
+			.withMessageContainingAll("offset 1", "retention.ms=-1")
+			.matches((ex) -> !ex.isRetryable());
+	}
+
+	private static void pollOnce(MockConsumer<byte[], byte[]> consumer, Follower follower) {
 		ClientSettings clients = mock();
 		given(clients.consumer()).willReturn(consumer);
-		Follower follower = mock();
 		// Mocked constructors only apply to this thread.
 		try (MockedConstruction<LogReader> readers = mockConstruction(LogReader.class, (reader, context) -> {
 			given(reader.isClosed()).willReturn(false, true);
@@ -88,10 +107,10 @@ class EntryReaderTests {
 		});
 				MockedConstruction<KafkaTopics> topics = mockConstruction(KafkaTopics.class,
 						(checks, context) -> given(checks.check()).willReturn(Uuid.randomUuid()))) {
-			new EntryReader(mock(), clients, options, mock(), mock(), Map.of(0, follower), () -> 0).start();
+			new EntryReader(mock(), clients, KafkaLockStoreOptions.defaults(), mock(), mock(), Map.of(0, follower),
+					() -> 0)
+				.start();
 		}
-		then(follower).should().apply(0, 4, 1_000, new byte[0]);
-		then(follower).should().apply(1, 5, 90_000, new byte[0]);
 	}
 
 	private static ConsumerRecord<byte[], byte[]> entry(TopicPartition partition, long offset, int epoch, long millis) {

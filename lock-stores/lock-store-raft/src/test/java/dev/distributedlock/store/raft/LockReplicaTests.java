@@ -25,6 +25,11 @@ import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.log.ReplicatedLog.Follower;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.exceptions.StateMachineException;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.TransactionContext;
@@ -97,6 +102,25 @@ class LockReplicaTests {
 			.build());
 		new LockReplica(reader, InstantSource.system()).applyTransaction(committed);
 		then(reader).should().apply(7, 2, 256, new byte[] { 9 });
+	}
+
+	/**
+	 * As the first stamp of the new term, it would make the next one end leases early.
+	 */
+	@Test
+	void entryThatWasStampedInAnEarlierTermIsRejected() throws IOException {
+		RaftServer server = mock(RETURNS_DEEP_STUBS);
+		this.replica.getServer().complete(server);
+		RaftClientRequest request = mock();
+		given(request.getType()).willReturn(RaftClientRequest.writeRequestType());
+		given(request.getClientId()).willReturn(ClientId.emptyClientId());
+		given(request.getMessage()).willReturn(Message.EMPTY);
+		given(server.getDivision(null).getInfo().getCurrentTerm()).willReturn(4L);
+		TransactionContext stamped = this.replica.startTransaction(request);
+		assertThat(this.replica.preAppendTransaction(stamped)).isSameAs(stamped);
+		given(server.getDivision(null).getInfo().getCurrentTerm()).willReturn(6L);
+		assertThatThrownBy(() -> this.replica.preAppendTransaction(stamped)).isInstanceOfSatisfying(
+				StateMachineException.class, (ex) -> assertThat(ex.leaderShouldStepDown()).isFalse());
 	}
 
 	private static final class FullHeap implements Follower {
