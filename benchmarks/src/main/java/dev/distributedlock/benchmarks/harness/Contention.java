@@ -18,15 +18,21 @@ package dev.distributedlock.benchmarks.harness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /**
- * Threads of one JVM that repeatedly compete for the same key, or lock a key each.
+ * Threads of one JVM that repeatedly compete for the same keys, or lock a key each.
  */
 public final class Contention implements AutoCloseable {
 
@@ -76,13 +82,34 @@ public final class Contention implements AutoCloseable {
 	 */
 	public Tally run(Rival rival, List<Rival.Lock> instances, String key, long start, long end)
 			throws InterruptedException {
-		List<Callable<Tally>> work = new ArrayList<>();
-		for (int thread = 1; thread <= this.threads; thread++) {
-			long who = thread;
-			Rival.Lock lock = instances.get((thread - 1) % instances.size());
-			work.add(() -> new Worker(who, this.section).run(lock, key, start, end));
+		Key shared = new Key(key, this.section);
+		return run(rival, instances, (who) -> () -> shared, start, end);
+	}
+
+	/**
+	 * Competes in the same way for several keys. Each call chooses one by Zipf's law: the
+	 * n-th key is requested n times less often than the first.
+	 * @param rival the rival, for messages
+	 * @param instances how each instance locks
+	 * @param prefix the prefix of the keys
+	 * @param count the number of keys
+	 * @param start when to start, on the monotonic clock
+	 * @param end when to stop
+	 * @return the observations of the threads
+	 * @throws InterruptedException if interrupted
+	 */
+	public Tally runOnPopularKeys(Rival rival, List<Rival.Lock> instances, String prefix, int count, long start,
+			long end) throws InterruptedException {
+		NavigableMap<Double, Key> keys = new TreeMap<>();
+		double weights = 0;
+		for (int rank = 1; rank <= count; rank++) {
+			keys.put(weights, new Key(prefix + "-" + rank, new Section()));
+			weights += 1.0 / rank;
 		}
-		return run(rival, work);
+		double total = weights;
+		Supplier<Key> any = () -> Objects.requireNonNull(keys.floorEntry(ThreadLocalRandom.current().nextDouble(total)))
+			.getValue();
+		return run(rival, instances, (who) -> any, start, end);
 	}
 
 	/**
@@ -97,16 +124,20 @@ public final class Contention implements AutoCloseable {
 	 */
 	public Tally runOnDistinctKeys(Rival rival, List<Rival.Lock> instances, String prefix, long start, long end)
 			throws InterruptedException {
-		List<Callable<Tally>> work = new ArrayList<>();
-		for (int thread = 1; thread <= this.threads; thread++) {
-			long who = thread;
-			Rival.Lock lock = instances.get((thread - 1) % instances.size());
-			work.add(() -> new Worker(who, new Section()).run(lock, prefix + "-" + who, start, end));
-		}
-		return run(rival, work);
+		return run(rival, instances, (who) -> {
+			Key own = new Key(prefix + "-" + who, new Section());
+			return () -> own;
+		}, start, end);
 	}
 
-	private Tally run(Rival rival, List<Callable<Tally>> work) throws InterruptedException {
+	private Tally run(Rival rival, List<Rival.Lock> instances, IntFunction<Supplier<Key>> keysOfThread, long start,
+			long end) throws InterruptedException {
+		List<Callable<Tally>> work = new ArrayList<>();
+		for (int thread = 1; thread <= this.threads; thread++) {
+			Worker worker = new Worker(thread, keysOfThread.apply(thread));
+			Rival.Lock lock = instances.get((thread - 1) % instances.size());
+			work.add(() -> worker.run(lock, start, end));
+		}
 		List<Tally> tallies = new ArrayList<>();
 		for (Future<Tally> worker : this.executor.invokeAll(work)) {
 			try {
@@ -130,11 +161,14 @@ public final class Contention implements AutoCloseable {
 		this.executor.shutdownNow();
 	}
 
+	private record Key(String name, Section section) {
+	}
+
 	private final class Worker {
 
 		private final long who;
 
-		private final Section section;
+		private final Supplier<Key> keys;
 
 		private final Samples waits = new Samples();
 
@@ -144,18 +178,19 @@ public final class Contention implements AutoCloseable {
 
 		private long overlaps;
 
-		Worker(long who, Section section) {
+		Worker(long who, Supplier<Key> keys) {
 			this.who = who;
-			this.section = section;
+			this.keys = keys;
 		}
 
-		Tally run(Rival.Lock lock, String key, long start, long end) throws InterruptedException {
+		Tally run(Rival.Lock lock, long start, long end) throws InterruptedException {
 			sleepUntil(start);
 			for (long asked = System.nanoTime(); asked < end; asked = System.nanoTime()) {
-				Rival.Hold hold = lock.acquire(key);
+				Key key = this.keys.get();
+				Rival.Hold hold = lock.acquire(key.name());
 				long left;
 				try {
-					left = stay(asked);
+					left = stay(key.section(), asked);
 				}
 				finally {
 					hold.release();
@@ -168,15 +203,15 @@ public final class Contention implements AutoCloseable {
 			return new Tally(new long[] { this.served }, this.waits.toArray(), this.finished, this.overlaps);
 		}
 
-		private long stay(long asked) {
-			boolean alone = this.section.enter(this.who);
+		private long stay(Section section, long asked) {
+			boolean alone = section.enter(this.who);
 			long entered = System.nanoTime();
 			this.waits.add(entered - asked);
 			if (Contention.this.sectionNanos > 0) {
 				sleepUntil(entered + Contention.this.sectionNanos);
 			}
 			long left = System.nanoTime();
-			if (!this.section.leave(this.who) || !alone) {
+			if (!section.leave(this.who) || !alone) {
 				this.overlaps++;
 			}
 			return left;

@@ -44,8 +44,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Instances that compete for one key, with this library and with the peers of a store.
  * Each instance has its own client and a single thread, so every hand-over goes through
- * the store. For comparison, the same instances can also lock a key each, or a new key in
- * each call.
+ * the store. For comparison, the same instances can also have many threads, and lock a
+ * key each, one of many keys, or a new key in each call.
  */
 final class HotKey {
 
@@ -55,7 +55,7 @@ final class HotKey {
 	/** The same for {@link Row#UNDER_LOAD}. */
 	private static final Duration REQUEST_WORK = Duration.ofMillis(5);
 
-	private static final int REQUEST_THREADS = 200;
+	private static final int POPULAR_KEYS = 1_000;
 
 	/** The default of this library. */
 	private static final Duration WAIT_TIME = Duration.ofSeconds(5);
@@ -132,7 +132,12 @@ final class HotKey {
 	List<Row> measure(String scenario, int rounds, Duration slice) throws InterruptedException {
 		Rival ours = rivals().get(0);
 		int instances = application(ours).instances().size();
-		int threads = scenario.equals(Row.MANY_CALLERS) ? REQUEST_THREADS : instances;
+		int threads = instances * switch (scenario) {
+			case Row.MANY_CALLERS -> 200;
+			case Row.ONE_KEY -> 16;
+			case Row.POPULAR_KEYS -> 32;
+			default -> 1;
+		};
 		try (Contention contention = new Contention(threads, Row.UNDER_LOAD.contains(scenario) ? REQUEST_WORK : WORK)) {
 			Figures figures = Figures.take(rivals(), rounds, (rival) -> turn(scenario, rival, contention, slice));
 			return rivals().stream()
@@ -151,7 +156,9 @@ final class HotKey {
 		long end = start + slice.toNanos();
 		Lock newKeys = (key) -> rival.lock().acquire("new-" + this.keys.incrementAndGet());
 		Tally tally = switch (scenario) {
-			case Row.HOT_KEY, Row.CONTENDED ->
+			case Row.POPULAR_KEYS -> contention.runOnPopularKeys(rival, application.instances(), application.key(),
+					POPULAR_KEYS, start, end);
+			case Row.HOT_KEY, Row.ONE_KEY, Row.CONTENDED ->
 				contention.run(rival, application.instances(), application.key(), start, end);
 			case Row.DISTINCT_KEYS ->
 				contention.runOnDistinctKeys(rival, application.instances(), application.key(), start, end);

@@ -17,6 +17,7 @@ package dev.distributedlock.benchmarks.scenario;
 
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -54,8 +55,14 @@ final class LoadTables {
 	}
 
 	private static String cell(Row row) {
-		return ScaleCharts.format(row.number(Column.SECTIONS_PER_S), 0)
-				+ ((row.number(Column.FAILED_CALLS) > 0) ? " (" + row.text(Column.FAILED_CALLS) + " failed)" : "");
+		StringJoiner remarks = new StringJoiner(", ", " (", ")").setEmptyValue("");
+		if (row.number(Column.INSTANCES) > 1) {
+			remarks.add(ScaleCharts.format(row.number(Column.MAX_WAIT_MS), 0) + " ms");
+		}
+		if (row.number(Column.FAILED_CALLS) > 0) {
+			remarks.add(row.text(Column.FAILED_CALLS) + " failed");
+		}
+		return ScaleCharts.format(row.number(Column.SECTIONS_PER_S), 0) + remarks;
 	}
 
 	private static String line(String first, List<Row> rows, Function<Row, String> cell) {

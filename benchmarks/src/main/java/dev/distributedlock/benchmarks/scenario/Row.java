@@ -52,10 +52,17 @@ record Row(Map<Column, String> cells) {
 	/** The same with a single thread. */
 	static final String ONE_CALLER = "1 thread on new keys";
 
-	/** Eight instances compete for one key. Commits take time. */
-	static final String CONTENDED = "8 instances on one key";
+	/** Three instances with 16 threads each compete for one key. Commits take time. */
+	static final String ONE_KEY = "3 instances with 16 threads on one key";
 
-	static final List<String> UNDER_LOAD = List.of(MANY_CALLERS, ONE_CALLER, CONTENDED);
+	/** The same with 32 threads each, and keys that are chosen by Zipf's law. */
+	static final String POPULAR_KEYS = "3 instances with 32 threads on 1000 keys";
+
+	/** The same with eight instances of one thread each, and one key. */
+	static final String CONTENDED = "8 instances with 1 thread on one key";
+
+	/** In ascending order of their instances. */
+	static final List<String> UNDER_LOAD = List.of(MANY_CALLERS, ONE_CALLER, ONE_KEY, POPULAR_KEYS, CONTENDED);
 
 	static final String HEADER = Arrays.stream(Column.values())
 		.map((column) -> column.name().toLowerCase(Locale.ROOT))

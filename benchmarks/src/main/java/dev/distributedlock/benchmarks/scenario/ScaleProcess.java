@@ -111,12 +111,20 @@ public final class ScaleProcess {
 		}
 		HotKey callers = new HotKey(store, this.roundTrip);
 		for (String scenario : Row.UNDER_LOAD) {
-			callers.growTo(scenario.equals(Row.CONTENDED) ? 8 : 1);
+			callers.growTo(switch (scenario) {
+				case Row.ONE_KEY, Row.POPULAR_KEYS -> 3;
+				case Row.CONTENDED -> 8;
+				default -> 1;
+			});
 			callers.measure(scenario, 1, this.slice.multipliedBy(this.warmUp));
 			// Calls that are unfinished at the end do not count, so short turns would be
 			// unfair to locks with long queues.
-			callers.measure(scenario, this.rounds, scenario.equals(Row.MANY_CALLERS) ? this.longSlice : this.slice)
-				.forEach((row) -> send(row.with(Column.COMMIT_US, commit)));
+			Duration turn = switch (scenario) {
+				case Row.MANY_CALLERS -> this.longSlice;
+				case Row.ONE_KEY, Row.POPULAR_KEYS -> this.longSlice.dividedBy(2);
+				default -> this.slice;
+			};
+			callers.measure(scenario, this.rounds, turn).forEach((row) -> send(row.with(Column.COMMIT_US, commit)));
 		}
 	}
 

@@ -16,6 +16,9 @@
 package dev.distributedlock.benchmarks.harness;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
@@ -76,6 +79,32 @@ class ContentionTests {
 			return (count.get() % 50 == 0) ? NO_LOCK.acquire(key) : this.locked.acquire(key);
 		};
 		assertThat(runUntil(OVERLAP, leaky, Duration.ofMillis(1), 1000).overlaps()).isPositive();
+	}
+
+	@Test
+	void popularKeysFollowZipfsLawAndEachHasItsOwnSection() throws InterruptedException {
+		Map<String, ReentrantLock> locks = new ConcurrentHashMap<>();
+		Map<String, Double> calls = new ConcurrentHashMap<>();
+		Lock byKey = (key) -> {
+			calls.merge(key, 1.0, Double::sum);
+			ReentrantLock own = locks.computeIfAbsent(key, (same) -> new ReentrantLock());
+			own.lockInterruptibly();
+			return own::unlock;
+		};
+		while (calls.getOrDefault("key-4", 0.0) < 5_000) {
+			assertThat(runOnPopularKeys(byKey).overlaps()).isZero();
+		}
+		assertThat(calls).containsOnlyKeys("key-1", "key-2", "key-3", "key-4");
+		assertThat(calls.getOrDefault("key-1", 0.0) / calls.getOrDefault("key-4", 0.0)).isBetween(3.5, 4.5);
+		Awaitility.await().atMost(1, TimeUnit.MINUTES).until(() -> runOnPopularKeys(NO_LOCK), OVERLAP);
+	}
+
+	private static Tally runOnPopularKeys(Lock lock) throws InterruptedException {
+		try (Contention contention = new Contention(4, Duration.ZERO)) {
+			long start = System.nanoTime();
+			return contention.runOnPopularKeys(new Rival("tested", Client.NONE, lock), List.of(lock), "key", 4, start,
+					start + TimeUnit.MILLISECONDS.toNanos(100));
+		}
 	}
 
 	@Test
