@@ -17,6 +17,7 @@ package dev.distributedlock.programs
 
 import dev.distributedlock.LockLostException
 import dev.distributedlock.internal.call.CallWork
+import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.future.await
 import kotlinx.coroutines.launch
@@ -97,6 +98,31 @@ internal class CanceledWorkTests {
 		val call = plain.mono(key, plain.mono(listOf("2"), gates.mono("nested")).timeout(Mono.fromFuture(timeout), Mono.just(Unit))).toFuture()
 		val nested = nextGate()
 		timeout.complete(Unit)
+		eventually { time.advanceOneSecond(); call.isDone }
+		assertHeldUntil(application) { gates.open(nested) }
+	}
+
+	@Test
+	fun coroutineKeepsItsLockForAFutureThatGetsItsOwnAfterATimeout() = with { application, plain ->
+		val other = application.registry.acquireAsync(application.request("2", Mode.EXCLUSIVE)).toCompletableFuture().soon()
+		val calling = CompletableFuture<Unit>()
+		val canceled = CompletableFuture<Unit>()
+		val call = mono {
+			plain.suspending(key) {
+				coroutineScope {
+					val callee = launch(Dispatchers.IO) {
+						calling.complete(Unit)
+						plain.future(listOf("2")) { gates.add("nested") }.await()
+					}
+					calling.await()
+					callee.cancel()
+					canceled.complete(Unit)
+				}
+			}
+		}.toFuture()
+		canceled.soon()
+		other.close()
+		val nested = nextGate()
 		eventually { time.advanceOneSecond(); call.isDone }
 		assertHeldUntil(application) { gates.open(nested) }
 	}

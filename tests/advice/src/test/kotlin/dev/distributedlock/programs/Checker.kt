@@ -17,6 +17,7 @@ package dev.distributedlock.programs
 
 import dev.distributedlock.LockBusyException
 import dev.distributedlock.LockContext
+import dev.distributedlock.LockDeadlockException
 import dev.distributedlock.LockKey
 import dev.distributedlock.LockLease
 import dev.distributedlock.LockLostException
@@ -50,6 +51,8 @@ internal class Checker(private val prefix: String, private val time: Ticker) {
 	private val revoking = HashSet<Int>()
 
 	private var anyLoss = false
+
+	private var anyCancellation = false
 
 	private val endedAfterLoss = HashSet<Call>()
 
@@ -161,11 +164,14 @@ internal class Checker(private val prefix: String, private val time: Ticker) {
 	@Synchronized
 	fun failed(what: String, thrown: Throwable) {
 		val failure = generateSequence(thrown) { it.cause }.first { it !is CompletionException }
-		// The transaction of a thread rejects a coroutine whose lock it no longer has. Spring fails if a stream is canceled
-		// while its transaction is suspended.
-		val ofLoss = failure is LockLostException || failure is LockBusyException || failure is IllegalTransactionStateException ||
+		// The transaction of a thread rejects a coroutine whose lock it no longer has. A call that acquires a lost key again
+		// may do so out of order.
+		val ofLoss = failure is LockLostException || failure is LockBusyException ||
+			(failure is LockDeadlockException && "waits for the next one" in failure.message.orEmpty())
+		// Spring fails if a stream is canceled while its transaction is suspended. A loss cancels a stream, too.
+		val ofCancellation = failure is IllegalTransactionStateException ||
 			failure.stackTrace.firstOrNull()?.className == TransactionSynchronizationManager::class.java.name
-		if (failure !is CancellationException && !(anyLoss && ofLoss)) {
+		if (failure !is CancellationException && !(anyLoss && ofLoss) && !(anyCancellation && ofCancellation)) {
 			report(Broken.UNEXPECTED_EXCEPTION, "$what: ${thrown.stackTraceToString().take(3_000)}")
 		}
 	}
@@ -192,10 +198,16 @@ internal class Checker(private val prefix: String, private val time: Ticker) {
 		updates += call.caller
 	}
 
+	@Synchronized
+	fun cancel() {
+		anyCancellation = true
+	}
+
 	/** Takes a lock away from the calls that may have it by now. */
 	fun revoke(key: Int, revoke: () -> Unit) {
 		synchronized(this) {
 			anyLoss = true
+			anyCancellation = true
 			revoking += key
 			requestedAt.keys.forEach { excused += it to key }
 		}

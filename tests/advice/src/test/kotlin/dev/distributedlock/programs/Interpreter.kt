@@ -184,7 +184,8 @@ internal class Interpreter(
 	private suspend fun callSuspending(call: Call) {
 		when (call.style) {
 			Style.METHOD, Style.OPERATIONS -> withContext(Dispatchers.IO) { callBlocking(call) }
-			Style.FUTURE -> withContext(Dispatchers.IO) { future(call) }.await()
+			// A canceled withContext discards its result, and a future that nobody awaits is background work.
+			Style.FUTURE -> withContext(Dispatchers.IO) { future(call).await() }
 			Style.MONO, Style.FLUX -> publisher(call).awaitSingleOrNull()
 			Style.SUSPENDING -> outcome(call) { bean(call).suspending(keys(call)) { body(call) { suspending(call.steps, call) } } }
 			Style.WITH_LOCK -> outcome(call) { application.registry.withAll(requests(call)) { body(call) { suspending(call.steps, call) } } }

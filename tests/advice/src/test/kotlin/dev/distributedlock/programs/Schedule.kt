@@ -117,6 +117,7 @@ internal class Schedule(
 			.filter { it.code != Code.BLOCKING && !callers[it.number].isDone }
 			.randomOrNull(random) ?: return
 		events += "cancel ${caller.number}"
+		checker.cancel()
 		gates.execute { callers[caller.number].cancel(false) }
 	}
 
