@@ -87,13 +87,15 @@ public final class LockRevocation {
 	 * @param names the names that may be logged
 	 * @param token a token of the grant
 	 * @param principal the user who requested the revocation, {@code null} if unknown
+	 * @param instance the name of this instance, {@code null} if it has none
 	 * @return the name of the instance that held the lock, empty if no grant has the
 	 * token
 	 */
-	Optional<String> revoke(LockKey key, KnownNames names, long token, @Nullable String principal) {
+	Optional<String> revoke(LockKey key, KnownNames names, long token, @Nullable String principal,
+			@Nullable String instance) {
 		String shown = names.identity(key, this.keys);
 		String operator = Objects.requireNonNullElse(principal, UNKNOWN);
-		String holder = findHolder(key, token);
+		String holder = (instance != null && isHeldHere(key, token)) ? instance : findHolder(key, token);
 		try {
 			if (!this.monitor.revokeGrant(key, token)) {
 				return Optional.empty();
@@ -116,6 +118,11 @@ public final class LockRevocation {
 		String known = Objects.requireNonNullElse(name, UNKNOWN);
 		this.audit.accept(new AuditEvent(principal, AUDIT_TYPE,
 				Map.of("name", known, "key", key, "token", token, "holder", holder, "confirmed", confirmed)));
+	}
+
+	/** A store may list a group of holders with only the token of its oldest member. */
+	private boolean isHeldHere(LockKey key, long token) {
+		return this.monitor.held().stream().anyMatch((held) -> held.key().equals(key) && held.token() == token);
 	}
 
 	private String findHolder(LockKey key, long token) {

@@ -204,7 +204,7 @@ public final class LocksEndpoint {
 		// Without a key, the given name may itself be the key of a lock without a name.
 		KnownNames names = this.finder.names((key != null) ? name : null);
 		try {
-			return this.revocation.revoke(lockKey, names, token, principal)
+			return this.revocation.revoke(lockKey, names, token, principal, this.instance)
 				.map((holder) -> new RevocationDescriptor(name, shown, token, true, holder, null))
 				.orElseGet(() -> new RevocationDescriptor(name, shown, token,
 						/* revoked= */ false, null, "No grant with this token holds the lock"

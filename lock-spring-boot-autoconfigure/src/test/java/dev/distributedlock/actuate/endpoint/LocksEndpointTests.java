@@ -295,6 +295,30 @@ class LocksEndpointTests {
 		}
 	}
 
+	/** A record store lists a group of holders by its oldest member. */
+	@Test
+	void ownHolderIsNamedThoughTheStoreDoesNotListIt() {
+		LockStore grouping = new DelegatingLockStore(this.store) {
+
+			@Override
+			public CompletionStage<List<StoredLock>> list(LockKey within, int limit) {
+				return super.list(within, limit).thenApply((locks) -> locks.stream()
+					.map((lock) -> new StoredLock(lock.key(), lock.holders().subList(0, 2), lock.waiters()))
+					.toList());
+			}
+
+		};
+		LockRequest shared = ORDER.shared();
+		try (DefaultLockRegistry registry = registry(grouping, "shop-1");
+				LockLease oldest = this.here.acquire(shared);
+				LockLease other = this.there.acquire(shared)) {
+			LockLease member = registry.acquire(shared);
+			assertThat(endpoint(registry, true).revoke("orders", member.token(), "alice", null).holder())
+				.isEqualTo("shop-1");
+			assertThatExceptionOfType(LockLostException.class).isThrownBy(member::close);
+		}
+	}
+
 	@Test
 	void oneOfSeveralHoldersIsRevokedThoughTheStoreCannotListItsLocks() {
 		LockStore slow = new DelegatingLockStore(this.store) {
