@@ -132,8 +132,9 @@ final class ConsulRecords implements RecordStore, WaitingRoom {
 		ConsulRoomKeys room = new ConsulRoomKeys(this.root, swap.key());
 		String next = swap.next();
 		List<String> operations = new ArrayList<>(room.conditions(change));
-		operations.addAll(operations(swap));
+		// In this order, because a tree must be deleted first: see ConsulRoomKeys.
 		operations.addAll((next != null) ? room.operations(change, next) : List.of(room.removeAll()));
+		operations.addAll(operations(swap));
 		return operations;
 	}
 

@@ -41,6 +41,10 @@ final class ConsulRoomKeys {
 	 *
 	 * Each write of a ticket also writes 'open', whose index then shows whether a ticket
 	 * was added after a view. A transaction fails if it reads a key that does not exist.
+	 *
+	 * A tree with watched keys is deleted by the first write of a transaction. If an earlier write
+	 * has changed a neighboring key, Consul 1.7 does not wake the blocking queries within the tree,
+	 * and they miss all later changes until they time out.
 	 */
 
 	private final String room;
@@ -119,6 +123,10 @@ final class ConsulRoomKeys {
 	/** Returns the operations for a room change that is written together with a value. */
 	List<String> operations(Change change, String value) {
 		List<String> operations = new ArrayList<>();
+		if (!change.notified().isEmpty()) {
+			operations.add(Operations.deleteTree(notification("")));
+			change.notified().forEach((address) -> operations.add(Operations.set(notification(address), value)));
+		}
 		if (change.transition() == Transition.NONE) {
 			change.admitted().forEach((ticket) -> operations.add(Operations.delete(ticket(ticket.owner()))));
 			operations.addAll(write(change.added()));
@@ -127,10 +135,6 @@ final class ConsulRoomKeys {
 			operations.add(Operations.deleteTree(this.tickets));
 			operations.add((change.transition() == Transition.OPEN) ? Operations.set(this.open, "")
 					: Operations.delete(this.open));
-		}
-		if (!change.notified().isEmpty()) {
-			operations.add(Operations.deleteTree(notification("")));
-			change.notified().forEach((address) -> operations.add(Operations.set(notification(address), value)));
 		}
 		return operations;
 	}

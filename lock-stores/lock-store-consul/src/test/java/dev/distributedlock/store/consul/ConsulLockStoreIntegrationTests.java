@@ -18,13 +18,25 @@ package dev.distributedlock.store.consul;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.record.RecordStore;
+import dev.distributedlock.store.record.RecordStore.Outcome;
+import dev.distributedlock.store.record.RecordStore.Stored;
+import dev.distributedlock.store.record.RecordStore.Swap;
+import dev.distributedlock.store.record.WaitingRoom;
+import dev.distributedlock.store.record.WaitingRoom.Change;
+import dev.distributedlock.store.record.WaitingRoom.Transition;
+import dev.distributedlock.store.record.WaitingRoom.Visit;
 import dev.distributedlock.store.tck.BatchedWritesContract;
 import dev.distributedlock.store.tck.LossyConnection;
 import dev.distributedlock.store.tck.RecordStoreContract;
@@ -33,8 +45,11 @@ import dev.distributedlock.testsupport.ConsulServer;
 import dev.distributedlock.testsupport.RecordLayoutContract;
 import dev.distributedlock.testsupport.TcpProxy;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -93,6 +108,39 @@ class ConsulLockStoreIntegrationTests extends RecordStoreContract
 	public void writeToServer(Map<String, String> sample) {
 		ConsulKeys keys = new ConsulKeys(ConsulServer.SHARED.url());
 		sample.forEach((name, value) -> keys.call("PUT", "/v1/kv/" + this.prefix + name, value));
+	}
+
+	/** A query that the server has overlooked returns only after 20 seconds. */
+	@ParameterizedTest
+	@ValueSource(strings = { "opening", "closing", "removal" })
+	void watchOutlastsAChangeOfTheRoom(String step) {
+		LockKey key = newKey();
+		WaitingRoom room = records().waitingRoom().orElseThrow();
+		Transition first = step.equals("opening") ? Transition.NONE : Transition.OPEN;
+		Stored before = write(key, Stored.NONE, "before", change(first, "", "a", "b"));
+		Queue<Stored> reported = new ConcurrentLinkedQueue<>();
+		try (Subscription watch = room.watch(key, "a", reported::add)) {
+			// The next query must have reached the server.
+			Awaitility.await().during(Duration.ofMillis(300)).until(() -> reported.contains(before));
+			String view = await(room.visit(new Visit(key, Map.of(), Set.of(), 1))).tag();
+			Stored changed = switch (step) {
+				case "opening" -> write(key, before, "open", change(Transition.OPEN, "", "c"));
+				case "closing" -> write(key, before, "closed", change(Transition.CLOSE, view, "c"));
+				default -> write(key, before, null, Change.NONE);
+			};
+			Stored granted = write(key, changed, "granted", change(Transition.NONE, "", "a"));
+			Awaitility.await().atMost(Duration.ofSeconds(15)).until(() -> reported.contains(granted));
+		}
+	}
+
+	private Stored write(LockKey key, Stored seen, @Nullable String value, Change change) {
+		Outcome outcome = await(records().waitingRoom().orElseThrow().swap(new Swap(key, seen, value), change));
+		assertThat(outcome.written()).isTrue();
+		return outcome.stored();
+	}
+
+	private static Change change(Transition transition, String view, String... notified) {
+		return new Change(transition, view, List.of(), Map.of(), Set.of(notified));
 	}
 
 	@Test
