@@ -57,7 +57,8 @@ final class MongoBatch {
 	 * either fails with a duplicate key, or inserts a document without a value.
 	 *
 	 * The read needs no commit, but may be stale. It therefore proves a rejection only if it
-	 * shows a later version than the write has seen. The caller repeats the other writes.
+	 * shows a later version than the write has seen, or all creations that the server has counted.
+	 * The caller repeats the other writes.
 	 */
 
 	private static final UpdateOptions UPSERT = new UpdateOptions().upsert(true);
@@ -77,6 +78,9 @@ final class MongoBatch {
 	private final MongoCollection<Document> locks;
 
 	private final List<Swap> swaps;
+
+	/** How many creations have succeeded, or -1 for other writes. */
+	private int created = -1;
 
 	MongoBatch(MongoCollection<Document> locks, List<Swap> swaps) {
 		this.locks = locks;
@@ -106,8 +110,9 @@ final class MongoBatch {
 	}
 
 	private void create() {
-		write((swap) -> new UpdateOneModel<>(Filters.eq(swap.key().value()),
+		BulkWriteResult result = write((swap) -> new UpdateOneModel<>(Filters.eq(swap.key().value()),
 				MongoDocuments.update(swap, Change.NONE, this.id), UPSERT));
+		this.created = result.getModifiedCount() + result.getUpserts().size();
 	}
 
 	/** No token is derived from these versions, so they need not follow the clock. */
@@ -160,19 +165,23 @@ final class MongoBatch {
 		this.locks.find(Filters.in(MongoDocuments.ID, unknown.stream().map((swap) -> swap.key().value()).toList()))
 			.projection(MongoDocuments.WITHOUT_ROOM)
 			.forEach((lock) -> documents.put(lock.getString(MongoDocuments.ID), lock));
+		boolean showsAllCreations = documents.values().stream().filter(this::hasOwnId).count() == this.created;
 		Map<LockKey, Outcome> shown = new HashMap<>();
 		for (Swap swap : unknown) {
 			Document lock = documents.getOrDefault(swap.key().value(), new Document());
 			if (isWellFormed(lock)) {
 				Stored stored = MongoDocuments.stored(lock);
-				boolean written = this.id.equals(lock.get(MongoDocuments.WRITE))
-						&& Objects.equals(stored.value(), swap.next());
-				if (written || isLater(lock, swap.seen())) {
+				boolean written = hasOwnId(lock) && Objects.equals(stored.value(), swap.next());
+				if (written || isLater(lock, swap.seen()) || (showsAllCreations && stored.exists())) {
 					shown.put(swap.key(), new Outcome(written, stored));
 				}
 			}
 		}
 		return shown;
+	}
+
+	private boolean hasOwnId(Document lock) {
+		return this.id.equals(lock.get(MongoDocuments.WRITE));
 	}
 
 	private static boolean isLater(Document lock, Stored seen) {

@@ -17,12 +17,14 @@ package dev.distributedlock.store.mongodb;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 import com.mongodb.MongoBulkWriteException;
 import com.mongodb.MongoException;
 import com.mongodb.ServerAddress;
 import com.mongodb.bulk.BulkWriteResult;
 import com.mongodb.bulk.WriteConcernError;
+import com.mongodb.client.FindIterable;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.BulkWriteOptions;
 import dev.distributedlock.LockKey;
@@ -30,15 +32,21 @@ import dev.distributedlock.store.record.RecordStore.Stored;
 import dev.distributedlock.store.record.RecordStore.Swap;
 import org.bson.BsonDocument;
 import org.bson.Document;
+import org.bson.conversions.Bson;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.AdditionalAnswers;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyList;
 import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.willAnswer;
+import static org.mockito.Mockito.RETURNS_SELF;
 import static org.mockito.Mockito.mock;
 
 /**
@@ -59,6 +67,21 @@ class MongoBatchTests {
 		MongoBatch batch = new MongoBatch(locks, List.of(new Swap(LockKey.of("orders"), new Stored(7, "held"), next)));
 		assertThatExceptionOfType(MongoException.class).isThrownBy(batch::execute)
 			.matches((ex) -> MongoFailure.of(ex).isRetryable());
+	}
+
+	/** The read of a new primary can still show the previous holder. */
+	@Test
+	void creationThatTheReadDoesNotShowIsNotRejected() {
+		List<Document> stale = List.of(new Document("_id", "orders").append("version", 6L).append("value", "previous"));
+		MongoCollection<Document> locks = mock();
+		FindIterable<Document> found = mock(RETURNS_SELF);
+		given(locks.bulkWrite(anyList(), any(BulkWriteOptions.class)))
+			.willReturn(BulkWriteResult.acknowledged(0, 1, 0, 1, List.of(), List.of()));
+		given(locks.find(any(Bson.class))).willReturn(found);
+		willAnswer(AdditionalAnswers.answerVoid((Consumer<Document> action) -> stale.forEach(action))).given(found)
+			.forEach(any());
+		assertThat(new MongoBatch(locks, List.of(new Swap(LockKey.of("orders"), Stored.NONE, "next"))).execute())
+			.isEmpty();
 	}
 
 }

@@ -360,8 +360,20 @@ class MongoLockStoreIntegrationTests extends RecordStoreContract
 		Stored seen = new Stored(5, "own");
 		assertThat(await(records().swapAll(List.of(new Swap(later, seen, "next"), new Swap(earlier, seen, "next")))))
 			.isEqualTo(Map.of(later, Outcome.rejected(new Stored(6, "other"))));
-		assertThat(await(records()
-			.swapAll(List.of(new Swap(later, Stored.NONE, "next"), new Swap(earlier, Stored.NONE, "next"))))).isEmpty();
+	}
+
+	/** Otherwise, each of them would be repeated on its own. */
+	@Test
+	void batchReportsCreationsOfBusyLocksAsRejected() {
+		LockKey busy = newKey();
+		LockKey released = newKey();
+		LockKey unused = newKey();
+		this.documents.insertOne(new Document("_id", busy.value()).append("version", 6L).append("value", "other"));
+		this.documents.insertOne(new Document("_id", released.value()).append("version", 4L));
+		Map<LockKey, Outcome> outcomes = await(records()
+			.swapAll(Stream.of(busy, released, unused).map((key) -> new Swap(key, Stored.NONE, "next")).toList()));
+		assertThat(outcomes).hasSize(3).containsEntry(busy, Outcome.rejected(new Stored(6, "other")));
+		assertThat(outcomes.values()).filteredOn(Outcome::written).hasSize(2);
 	}
 
 	private static MongoClientSettings.Builder recording(List<BsonDocument> commands) {
