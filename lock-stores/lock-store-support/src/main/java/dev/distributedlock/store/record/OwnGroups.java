@@ -27,6 +27,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.store.state.LockRecord;
@@ -55,6 +56,10 @@ final class OwnGroups {
 	 * forgotten, they would be reported as lost, and the group would expire like a dead holder.
 	 * Members with a much shorter lease form another group: other instances could not see that
 	 * their renewals are overdue.
+	 *
+	 * A member leaves the groups only with a write that sets its lease, and is until then a group
+	 * of its own. This instance would otherwise count the rest of the lease from the response, so
+	 * each change between a group and an entry would extend the lease by a round trip.
 	 *
 	 * A permit that only serves a minimum hold time stays on its own. A rate limit depends on its
 	 * exact end, which other instances take from its stamp, even after a restart.
@@ -128,10 +133,29 @@ final class OwnGroups {
 
 	/**
 	 * Replaces the owners of this instance with groups, where there are many.
+	 * @param confirmed the owners whose leases the write sets
 	 * @param unused whether an owner's lease only serves a minimum hold time
 	 */
-	LockRecord collapse(LockRecord lock, Predicate<String> unused, long now) {
+	LockRecord collapse(LockRecord lock, Set<String> confirmed, Predicate<String> unused, long now) {
 		this.groups.values().removeIf((group) -> !group.stored && now - group.createdAt > LATEST_ARRIVAL);
+		LockRecord collapsed = groupWhereMany(lock, unused, now);
+		Set<String> members = this.groups.values()
+			.stream()
+			.filter((group) -> group.stored)
+			.flatMap((group) -> group.holders.stream().map(RecordHolder::owner))
+			.filter((owner) -> !confirmed.contains(owner))
+			.collect(Collectors.toSet());
+		if (members.isEmpty()) {
+			return collapsed;
+		}
+		List<RecordHolder> holders = collapsed.holders()
+			.stream()
+			.map((holder) -> members.contains(holder.owner()) ? group(List.of(holder), now, holder.until()) : holder)
+			.toList();
+		return new LockRecord(holders, collapsed.waiters(), collapsed.lastToken());
+	}
+
+	private LockRecord groupWhereMany(LockRecord lock, Predicate<String> unused, long now) {
 		if (lock.holders().size() < MIN_READERS && lock.waiting() < MIN_READERS) {
 			return lock;
 		}

@@ -274,7 +274,7 @@ final class RecordWriter {
 			this.change = division.change();
 			String next = null;
 			if (!removes) {
-				LockRecord stored = RecordWriter.this.groups.collapse(division.stored(),
+				LockRecord stored = RecordWriter.this.groups.collapse(division.stored(), confirmed.keySet(),
 						(owner) -> seen.isUnused(owner, confirmed.get(owner)), now.micros());
 				next = seen.write(stored, division.open(), confirmed, now, RecordWriter.this.calls.skewDetector());
 			}

@@ -226,6 +226,23 @@ class OwnGroupsTests {
 		assertThat(attempt(this.other, "next", 40)).isInstanceOf(Denied.class);
 	}
 
+	/** Each call of the loop raises the holders to the number that forms groups. */
+	@ParameterizedTest
+	@CsvSource({ "31, 100", "7, " + LockRequest.SHARED })
+	void leasesEndOnTimeWhileGroupsFormAndDissolve(int holders, int maxHolders) {
+		acquire(this.one, "fixed-", holders, Duration.ofMinutes(1), maxHolders);
+		long end = this.world.nanos() + Duration.ofSeconds(59).toNanos();
+		for (int i = 0; this.world.nanos() < end; i++) {
+			Acquired passing = (Acquired) attempt(this.one, "passing-" + i, maxHolders);
+			this.world.await(this.one.release(KEY, "passing-" + i, passing.token()));
+		}
+		assertThat(attempt(this.other, "writer", 1)).isInstanceOf(Denied.class);
+
+		this.world.advance(Duration.ofSeconds(2));
+
+		assertThat(attempt(this.other, "writer", 1)).isInstanceOf(Acquired.class);
+	}
+
 	/** An instance counts a group's lease from when it first sees it. */
 	@Test
 	void minimumHoldTimesOfManyPermitsEndOnTimeForANewInstance() {
