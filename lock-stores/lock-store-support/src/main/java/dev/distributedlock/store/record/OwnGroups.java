@@ -57,9 +57,10 @@ final class OwnGroups {
 	 * Members with a much shorter lease form another group: other instances could not see that
 	 * their renewals are overdue.
 	 *
-	 * A member leaves the groups only with a write that sets its lease, and is until then a group
+	 * A permit leaves the groups only with a write that sets its lease, and is until then a group
 	 * of its own. This instance would otherwise count the rest of the lease from the response, so
-	 * each change between a group and an entry would extend the lease by a round trip.
+	 * each change between a group and an entry would extend the lease by a round trip. Readers
+	 * accept that: each new stamp would move their RenewalWindows, and distant ones would starve.
 	 *
 	 * A permit that only serves a minimum hold time stays on its own. A rate limit depends on its
 	 * exact end, which other instances take from its stamp, even after a restart.
@@ -142,8 +143,9 @@ final class OwnGroups {
 		Set<String> members = this.groups.values()
 			.stream()
 			.filter((group) -> group.stored)
-			.flatMap((group) -> group.holders.stream().map(RecordHolder::owner))
-			.filter((owner) -> !confirmed.contains(owner))
+			.flatMap((group) -> group.holders.stream())
+			.filter((member) -> member.maxHolders() != LockRequest.SHARED && !confirmed.contains(member.owner()))
+			.map(RecordHolder::owner)
 			.collect(Collectors.toSet());
 		if (members.isEmpty()) {
 			return collapsed;

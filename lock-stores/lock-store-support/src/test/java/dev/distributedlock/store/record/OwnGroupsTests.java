@@ -227,13 +227,12 @@ class OwnGroupsTests {
 	}
 
 	/** Each call of the loop raises the holders to the number that forms groups. */
-	@ParameterizedTest
-	@CsvSource({ "31, 100", "7, " + LockRequest.SHARED })
-	void leasesEndOnTimeWhileGroupsFormAndDissolve(int holders, int maxHolders) {
-		acquire(this.one, "fixed-", holders, Duration.ofMinutes(1), maxHolders);
+	@Test
+	void permitsReturnOnTimeWhileGroupsFormAndDissolve() {
+		acquire(this.one, "fixed-", 31, Duration.ofMinutes(1), 100);
 		long end = this.world.nanos() + Duration.ofSeconds(59).toNanos();
 		for (int i = 0; this.world.nanos() < end; i++) {
-			Acquired passing = (Acquired) attempt(this.one, "passing-" + i, maxHolders);
+			Acquired passing = (Acquired) attempt(this.one, "passing-" + i, 100);
 			this.world.await(this.one.release(KEY, "passing-" + i, passing.token()));
 		}
 		assertThat(attempt(this.other, "writer", 1)).isInstanceOf(Denied.class);
