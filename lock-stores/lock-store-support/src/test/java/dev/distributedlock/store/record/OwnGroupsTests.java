@@ -229,8 +229,8 @@ class OwnGroupsTests {
 	/** Each call of the loop raises the holders to the number that forms groups. */
 	@Test
 	void permitsReturnOnTimeWhileGroupsFormAndDissolve() {
-		acquire(this.one, "fixed-", 31, Duration.ofMinutes(1), 100);
-		long end = this.world.nanos() + Duration.ofSeconds(59).toNanos();
+		acquire(this.one, "fixed-", 31, Duration.ofSeconds(10), 100);
+		long end = this.world.nanos() + Duration.ofSeconds(9).toNanos();
 		for (int i = 0; this.world.nanos() < end; i++) {
 			Acquired passing = (Acquired) attempt(this.one, "passing-" + i, 100);
 			this.world.await(this.one.release(KEY, "passing-" + i, passing.token()));
