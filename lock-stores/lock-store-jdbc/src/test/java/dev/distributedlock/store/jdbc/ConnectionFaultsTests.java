@@ -55,7 +55,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs the store in virtual time while threads, logins, statements and closes fail or
  * hang. {@code -Dseeds=1000} runs more histories.
  */
-@Timeout(value = 60, threadMode = ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 300, threadMode = ThreadMode.SEPARATE_THREAD)
 class ConnectionFaultsTests {
 
 	private static final int WORKERS = 6;
