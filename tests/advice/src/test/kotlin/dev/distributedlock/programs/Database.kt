@@ -121,7 +121,8 @@ internal class Database {
 
 		override fun doCommit(resources: ReactiveResources, status: GenericReactiveTransaction): Mono<Void> {
 			val connection = (status.transaction as Handle).connection!!
-			return connection.roundTrip("commit").doOnSuccess { connection.updates.forEach { it.store(false) } }
+			// Older versions of Reactor do not declare that the value can be null.
+			return connection.roundTrip("commit").doOnSuccess { _: Void? -> connection.updates.forEach { it.store(false) } }
 		}
 
 		override fun doRollback(resources: ReactiveResources, status: GenericReactiveTransaction) =
