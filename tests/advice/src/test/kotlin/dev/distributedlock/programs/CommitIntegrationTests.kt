@@ -125,19 +125,22 @@ internal class CommitIntegrationTests {
 		val second = dataSource.connection.use { gate ->
 			gate.createStatement().use { it.execute("select pg_advisory_lock($GATE)") }
 			val first = call(key).toFuture()
-			await().pollInterval(POLL).until { waiting("advisory") }
+			eventually().until { waiting("advisory") }
 			if (stop != null) stop() else first.cancel(false)
 			CompletableFuture.runAsync({
 				application.locked(Mode.EXCLUSIVE, Propagation.NONE).method(key) { depositBlocking(key) }
 			}, Application.THREADS).also {
 				// Without the lock, it reads the old balance and waits for the row.
-				await().pollInterval(POLL).during(Duration.ofMillis(150)).until { application.monitor.waiting().isNotEmpty() || waiting("transactionid") }
+				eventually().during(Duration.ofMillis(150)).until { application.monitor.waiting().isNotEmpty() || waiting("transactionid") }
 			}
 		}
 		second.soon()
 		assertThat(balance(key)).describedAs(name).isEqualTo(2)
-		await().pollInterval(POLL).until { application.monitor.findHolder(LockKey.of(LOCK_NAME, key.single())).isEmpty }
+		eventually().until { application.monitor.findHolder(LockKey.of(LOCK_NAME, key.single())).isEmpty }
 	}
+
+	/** The first call also starts the driver, which takes seconds on a busy machine. */
+	private fun eventually() = await().atMost(Duration.ofSeconds(30)).pollInterval(Duration.ofMillis(10))
 
 	private fun waiting(event: String) =
 		jdbc.queryForList("select 1 from pg_stat_activity where wait_event = ? and query !~ 'pg_stat'", event).isNotEmpty()
@@ -178,7 +181,5 @@ internal class CommitIntegrationTests {
 
 	private companion object {
 		const val GATE = 113
-
-		val POLL: Duration = Duration.ofMillis(10)
 	}
 }
