@@ -40,6 +40,7 @@ s#boot[.]http[.]converter[.]autoconfigure[.]#boot.autoconfigure.http.#
 s#boot[.]webmvc[.]test[.]autoconfigure[.]#boot.test.autoconfigure.web.servlet.#
 s#boot[.](webmvc[.]autoconfigure|tomcat[.]autoconfigure[.]servlet)[.]#boot.autoconfigure.web.servlet.#
 s#boot[.](webflux|reactor[.]netty)[.]autoconfigure[.]#boot.autoconfigure.web.reactive.#
+s#boot[.]reactor[.]netty[.]#boot.web.embedded.netty.#
 s#boot[.]micrometer[.]metrics[.]autoconfigure[.]#boot.actuate.autoconfigure.metrics.#
 s#boot[.]health[.]autoconfigure[.][a-z]+[.]#boot.actuate.autoconfigure.health.#
 s#boot[.]health[.](contributor|registry)[.]#boot.actuate.health.#
