@@ -219,7 +219,12 @@ final class PromiseScenario {
 			return lease;
 		});
 		this.election = new LeaderElection(once, LOCK.name());
-		this.election.onChange((event) -> LockContext.leases().forEach(this.started::complete)).start();
+		this.election.onChange((event) -> {
+			LockContext.leases().forEach(this.started::complete);
+			// Otherwise, that thread could notice an expiry first, and report it in real
+			// time.
+			this.finished.join();
+		}).start();
 		asked.orTimeout(30, TimeUnit.SECONDS).join();
 	}
 
