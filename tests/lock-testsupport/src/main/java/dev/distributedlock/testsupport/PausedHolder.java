@@ -99,7 +99,7 @@ public final class PausedHolder implements AutoCloseable {
 		PausedHolder holder = new PausedHolder(
 				new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start());
 		Write first = holder.next();
-		assertThat(first.valid()).isTrue();
+		assertThat(first.valid()).as("valid before the fault").isTrue();
 		assertThat(holder.accepts(first.token())).isTrue();
 		return holder;
 	}
@@ -111,6 +111,8 @@ public final class PausedHolder implements AutoCloseable {
 	 */
 	public static void hold(LockStore store, LockRequest request) throws InterruptedException {
 		DefaultLockRegistry registry = DefaultLockRegistry.builder(store).instance("holder").build();
+		// The first command of a client may use up much of its lease.
+		registry.acquire(LockRequest.of("first").waitTime(LEASE).leaseTime(LEASE)).close();
 		LockLease lease = registry.acquire(request);
 		AtomicBoolean notified = new AtomicBoolean();
 		lease.onLost((event) -> notified.set(true));
