@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 public final class RedisKeys implements AfterEachCallback {
 
-	private static final Pattern PROBE = Pattern.compile(".*:\\{b\\d\\d}:probe:[0-9a-f-]{36}");
+	private static final Pattern PROBE = Pattern.compile(".*:\\{b\\d\\d}:probe:[0-9a-f-]+");
 
 	private final String prefix;
 

@@ -17,6 +17,7 @@ package dev.distributedlock.testsupport;
 
 import java.util.UUID;
 
+import dev.distributedlock.internal.UniqueIds;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,14 +32,17 @@ class RedisKeysIntegrationTests {
 	@Test
 	void probeKeysAreIgnoredOnlyIfTheyExpire() {
 		RedisServer redis = RedisServer.shared();
-		String expiring = this.keys.prefix() + ":{b63}:probe:" + UUID.randomUUID();
-		String permanent = this.keys.prefix() + ":{b63}:probe:" + UUID.randomUUID();
-		String lock = this.keys.prefix() + ":{b63}:lock:probe:" + UUID.randomUUID();
-		redis.send("SET", expiring, "1", "PX", "30000");
+		UniqueIds ids = new UniqueIds();
+		String ofShardCheck = this.keys.prefix() + ":{b63}:probe:" + ids.next();
+		String ofStartup = this.keys.prefix() + ":{b00}:probe:" + UUID.randomUUID();
+		String permanent = this.keys.prefix() + ":{b63}:probe:" + ids.next();
+		String lock = this.keys.prefix() + ":{b63}:lock:probe:" + ids.next();
+		redis.send("SET", ofShardCheck, "1", "PX", "30000");
+		redis.send("SET", ofStartup, "1", "PX", "30000");
 		redis.send("SET", permanent, "1");
 		redis.send("SET", lock, "1", "PX", "30000");
 		assertThat(this.keys.on(redis)).containsExactlyInAnyOrder(permanent, lock);
-		redis.send("DEL", expiring, permanent, lock);
+		redis.send("DEL", ofShardCheck, ofStartup, permanent, lock);
 	}
 
 }
