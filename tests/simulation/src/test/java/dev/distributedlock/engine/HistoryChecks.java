@@ -70,6 +70,8 @@ public final class HistoryChecks {
 
 	private boolean load = true;
 
+	private boolean faults = true;
+
 	private long calmSince = Long.MAX_VALUE / 4;
 
 	private long settling = CALM;
@@ -98,8 +100,14 @@ public final class HistoryChecks {
 		this.load = false;
 	}
 
+	/** Prevents further faults. The checks for calm periods do not begin yet. */
+	public void endFaults() {
+		this.faults = false;
+	}
+
 	/** Called when the faults end. */
 	public void calm() {
+		endFaults();
 		this.calmSince = this.time.now();
 	}
 
@@ -112,7 +120,7 @@ public final class HistoryChecks {
 	}
 
 	boolean allowsFaults() {
-		return this.time.now() < this.calmSince;
+		return this.faults;
 	}
 
 	public int sections() {

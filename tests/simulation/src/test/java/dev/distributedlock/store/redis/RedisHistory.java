@@ -44,6 +44,9 @@ final class RedisHistory {
 
 	private static final long MS = VirtualTime.MS;
 
+	/** Long enough for the last pause, and a grace period after it. */
+	private static final int RECOVERY_MILLIS = 40_000;
+
 	final SimulatedFleet fleet;
 
 	private final VirtualTime time;
@@ -79,8 +82,7 @@ final class RedisHistory {
 		}
 		this.chaos = false;
 		this.fleet.nodes().forEach((node) -> node.lossy(0));
-		// Long enough for the last pause, and a grace period after it.
-		if (!this.fleet.runUntil(this.fleet::hasRecovered, 40_000)) {
+		if (!recovers()) {
 			checks.violation("a recovery does not end");
 		}
 		checks.calm();
@@ -93,6 +95,16 @@ final class RedisHistory {
 		}
 		return new Verdict(checks.violations(), checks.sections(), checks.excused(), this.redis.reached,
 				this.redis.digest());
+	}
+
+	private boolean recovers() {
+		if (this.fleet.runUntil(this.fleet::hasRecovered, RECOVERY_MILLIS)) {
+			return true;
+		}
+		// Sections have gone on pausing their instances, and such pauses can overlap.
+		this.fleet.checks.endFaults();
+		return this.fleet.instances().stream().anyMatch((instance) -> instance.node.isPaused())
+				&& this.fleet.runUntil(this.fleet::hasRecovered, RECOVERY_MILLIS);
 	}
 
 	private void deploy() {

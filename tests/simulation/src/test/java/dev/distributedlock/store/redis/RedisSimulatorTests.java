@@ -71,6 +71,12 @@ class RedisSimulatorTests extends RecoveryScenario {
 				LongStream.range(0, histories).map((i) -> 10_000L * limit + i));
 	}
 
+	/** For 40 s after the last failover of this history, some instance is paused. */
+	@Test
+	void overlappingPausesAreNotTakenForAnEndlessRecovery() {
+		simulate(LongStream.of(83));
+	}
+
 	@Test
 	void seedReproducesAHistory() {
 		assertThat(RedisHistory.run(3)).isEqualTo(RedisHistory.run(3));
