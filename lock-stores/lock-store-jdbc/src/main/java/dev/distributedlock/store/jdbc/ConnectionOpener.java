@@ -83,6 +83,8 @@ final class ConnectionOpener implements AutoCloseable {
 	@GuardedBy("this")
 	private boolean timedOut;
 
+	private volatile boolean closed;
+
 	/**
 	 * Creates the opener.
 	 * @param commandTimeout how long callers wait, which no deadline may undercut
@@ -131,9 +133,13 @@ final class ConnectionOpener implements AutoCloseable {
 		return this.logins.size();
 	}
 
-	/** Interrupts all logins. A pool that is also being closed may block them. */
+	/**
+	 * Interrupts all logins, including those that begin later. A pool that is also being
+	 * closed may block them.
+	 */
 	@Override
 	public synchronized void close() {
+		this.closed = true;
 		this.logins.forEach(Login::interrupt);
 	}
 
@@ -185,6 +191,9 @@ final class ConnectionOpener implements AutoCloseable {
 			Thread created = ConnectionOpener.this.threads.newThread(this::run);
 			this.thread = created;
 			created.start();
+			if (ConnectionOpener.this.closed) {
+				interrupt();
+			}
 		}
 
 		private void expire() {

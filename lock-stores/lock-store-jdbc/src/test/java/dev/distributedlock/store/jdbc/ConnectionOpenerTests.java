@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.withSettings;
 
@@ -209,18 +210,29 @@ class ConnectionOpenerTests {
 		assertThat(this.opened).map(this.sessions::isObsolete).containsExactly(true, false, true);
 	}
 
+	/** Its caller decides to begin it under another monitor. */
+	@Test
+	void loginThatBeginsAfterTheCloseIsInterruptedToo() throws SQLException {
+		willAnswer((call) -> awaitExhaustedPool()).given(this.settings).getConnection(any());
+		this.opener.close();
+		assertThat(open()).isZero();
+		assertThat(this.threads.alive()).isZero();
+	}
+
+	private Connection awaitExhaustedPool() throws SQLException {
+		try {
+			this.threads.await(new CompletableFuture<>(), FOREVER.toNanos());
+		}
+		catch (InterruptedException ex) {
+			throw new SQLException(ex);
+		}
+		return connect();
+	}
+
 	@Test
 	void exhaustedPoolIsInterruptedAndTheRefusalIsReported() throws SQLException {
 		DataSource pool = mock();
-		given(pool.getConnection()).will((call) -> {
-			try {
-				this.threads.await(new CompletableFuture<>(), FOREVER.toNanos());
-			}
-			catch (InterruptedException ex) {
-				throw new SQLException(ex);
-			}
-			return connect();
-		}).will((call) -> {
+		given(pool.getConnection()).will((call) -> awaitExhaustedPool()).will((call) -> {
 			// This connection becomes available together with the interrupt.
 			this.threads.block(Duration.ofMillis(1_001).toNanos());
 			return connect();
