@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.distributedlock.LockHolder;
@@ -184,8 +185,7 @@ abstract class JdbcLockStoreContract extends LockStoreContract implements Shared
 	void holderThatLosesEveryConflictStillRenews(int maxHolders) {
 		LockKey key = LockKey.of("busy", maxHolders);
 		long token = ((AcquireResult.Acquired) await(this.first.acquire(attempt(key, "far", maxHolders)))).token();
-		try (JdbcLockStore far = distantInstance(() -> {
-		})) {
+		try (JdbcLockStore far = distantInstance(() -> true)) {
 			List<CompletionStage<Boolean>> renewals = far
 				.renewAll(List.of(new RenewCommand(key, "far", token, Duration.ofHours(2)),
 						new RenewCommand(key, "far", token, Duration.ofHours(1))));
@@ -209,10 +209,14 @@ abstract class JdbcLockStoreContract extends LockStoreContract implements Shared
 					.renew(key, "far", token, Duration.ofHours(1))
 					.thenAccept((renewed) -> conflictsUntilRenewed.complete(renewed ? conflicts.get() : -1));
 			}
+			return !conflictsUntilRenewed.isDone();
 		})) {
 			started.complete(far);
-			far.acquire(attempt(key, "starved", 3));
+			CompletionStage<AcquireResult> starved = far.acquire(attempt(key, "starved", 3));
 			assertThat(await(conflictsUntilRenewed)).isBetween(1, LockRows.MAX_CONFLICTS - 1);
+			// An unfinished attempt would go on borrowing from the pool, and Hikari lets
+			// such a thread wait for 30 seconds if it is closed at that moment.
+			assertThat(await(starved)).isInstanceOf(AcquireResult.Acquired.class);
 		}
 	}
 
@@ -235,12 +239,14 @@ abstract class JdbcLockStoreContract extends LockStoreContract implements Shared
 		}
 	}
 
-	/** Returns an instance for which the row changes between each read and write. */
-	private JdbcLockStore distantInstance(Runnable onConflict) {
+	/**
+	 * Returns an instance for which the row changes between a read and a write.
+	 * @param conflict decides for each write whether that happens
+	 */
+	private JdbcLockStore distantInstance(BooleanSupplier conflict) {
 		return new JdbcLockStore(new ObservedDataSource(this.dataSource, (sql) -> {
-			if (isConditionalWrite(sql)) {
+			if (isConditionalWrite(sql) && conflict.getAsBoolean()) {
 				changeAllRows();
-				onConflict.run();
 			}
 		}), options().build());
 	}
