@@ -16,6 +16,7 @@
 package dev.distributedlock.testsupport;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -50,11 +51,16 @@ public final class LibraryThreads implements AfterAllCallback {
 			Awaitility.await("the threads end")
 				.pollDelay(Duration.ZERO)
 				.atMost(Duration.ofSeconds(20))
-				.untilAsserted(() -> assertThat(left(names)).isEmpty());
+				.untilAsserted(() -> assertThat(left(names)).map(LibraryThreads::describe).isEmpty());
 		}
 		finally {
 			reported.addAll(left(names));
 		}
+	}
+
+	/** Includes the stack, because a rare leak may not happen again in a debugger. */
+	private static String describe(Thread thread) {
+		return thread.getName() + " at " + Arrays.toString(thread.getStackTrace());
 	}
 
 	private static List<Thread> left(String... names) {
