@@ -17,10 +17,12 @@ package dev.distributedlock.transaction;
 
 import java.lang.reflect.Method;
 
+import dev.distributedlock.interceptor.call.CoroutineCall;
 import dev.distributedlock.interceptor.call.LockedFlows;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import dev.distributedlock.interceptor.declaration.ReturnStyle;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.core.Ordered;
@@ -29,7 +31,8 @@ import org.springframework.core.Ordered;
  * Runs inside the transaction advice of a locked method. Observes whether a method with
  * {@code REQUIRES_NEW} or {@code NOT_SUPPORTED} has suspended the caller's transaction,
  * which then does not keep its locks. Gives a {@code Flow} its leases back, because that
- * advice collects it in a new coroutine.
+ * advice collects it in a new coroutine, and guards the start of a suspending function,
+ * because that advice moves it to another thread.
  */
 // Has the same order as the transaction advice. Among advisors with equal order, the one
 // defined first runs first, and this one is defined after the transaction advisor.
@@ -52,14 +55,20 @@ public final class OwnTransactionAdvisor extends StaticMethodMatcherPointcutAdvi
 		setAdvice((MethodInterceptor) (invocation) -> {
 			OwnTransactions.entered(invocation);
 			Object result = invocation.proceed();
-			return (operations.of(invocation).returns() == ReturnStyle.FLOW) ? LockedFlows.rejoin(result) : result;
+			@Nullable Object[] arguments = invocation.getArguments();
+			return switch (operations.of(invocation).returns()) {
+				case FLOW -> LockedFlows.rejoin(result);
+				case COROUTINE -> CoroutineCall.guardStart(result, arguments[arguments.length - 1]);
+				default -> result;
+			};
 		});
 	}
 
 	@Override
 	public boolean matches(Method method, Class<?> targetClass) {
 		return this.operations.find(method, targetClass)
-			.filter((locked) -> locked.returns() == ReturnStyle.FLOW || this.own.areDeclared(method, targetClass))
+			.filter((locked) -> locked.returns() == ReturnStyle.FLOW || locked.returns() == ReturnStyle.COROUTINE
+					|| this.own.areDeclared(method, targetClass))
 			.isPresent();
 	}
 

@@ -19,12 +19,12 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -76,7 +76,8 @@ public final class CallWork {
 
 	private final List<LockLease> leases;
 
-	private final Set<Part> parts = ConcurrentHashMap.newKeySet();
+	/** Copied atomically, because a part may begin its successor and then end. */
+	private final Set<Part> parts = Collections.synchronizedSet(new HashSet<>());
 
 	private final @Nullable Part ofEnclosing;
 

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
@@ -46,7 +47,8 @@ import reactor.util.context.Context;
  */
 // Spring runs a proxied suspending function as a coroutine without a parent, which a
 // canceled caller does not await. Each coroutine is therefore registered as a part of the
-// work before its first line runs. One that is canceled earlier never runs.
+// work before its first line runs. One that is canceled earlier never runs, unless it is
+// unconfined: it then checks for a cancellation before it is registered. See start().
 public final class CoroutineLeases extends AbstractCoroutineContextElement
 		implements ThreadContextElement<LockContext.Scope> {
 
@@ -61,6 +63,9 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 
 	/** The coroutine of the locked function. */
 	private final CompletableFuture<Job> first = new CompletableFuture<>();
+
+	/** Stands for that coroutine while a thread starts it. */
+	private final AtomicReference<CallWork.@Nullable Part> starting = new AtomicReference<>();
 
 	/**
 	 * Creates the element for the coroutines of a call.
@@ -163,6 +168,42 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 	}
 
 	/**
+	 * Starts the coroutine of a locked function, unless its call has been canceled. A
+	 * call that is canceled in the meantime keeps its locks until the coroutine is
+	 * registered.
+	 * @param context the context of the coroutine
+	 * @param start starts the coroutine
+	 * @return {@code false} if it was not started
+	 */
+	public static boolean start(CoroutineContext context, Runnable start) {
+		CoroutineLeases element = context.get(KEY);
+		if (element == null) {
+			start.run();
+			return true;
+		}
+		CallWork.Part part = element.work.begin(element.work::isCanceled);
+		try {
+			element.replaceStart(part);
+			// Read after the part has begun, so that a later cancellation finds the part.
+			if (element.work.isCanceled()) {
+				return false;
+			}
+			start.run();
+			return true;
+		}
+		finally {
+			part.end();
+		}
+	}
+
+	private void replaceStart(CallWork.@Nullable Part next) {
+		CallWork.Part previous = this.starting.getAndSet(next);
+		if (previous != null) {
+			previous.end();
+		}
+	}
+
+	/**
 	 * Makes a coroutine part of the call's work, unless it already is.
 	 * @param context the context of the coroutine
 	 */
@@ -179,6 +220,8 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 				return Unit.INSTANCE;
 			});
 			this.first.complete(job);
+			// The thread may go on to run other coroutines, which can wait for the lock.
+			replaceStart(null);
 		}
 	}
 

@@ -75,8 +75,12 @@ public final class LockedFlows {
 
 	/** Returns a publisher that collects a flow in a new coroutine. */
 	static Flux<Object> toFlux(Flow<?> flow, CoroutineContext context) {
-		Flow<Object> withoutNull = (collector, continuation) -> flow
-			.collect((value, next) -> collector.emit((value != null) ? value : NULL, next), continuation);
+		Flow<Object> withoutNull = (collector, continuation) -> {
+			// The call does not wait for a coroutine that was canceled before it was
+			// registered, and an unconfined one has not checked since then.
+			JobKt.ensureActive(continuation.getContext());
+			return flow.collect((value, next) -> collector.emit((value != null) ? value : NULL, next), continuation);
+		};
 		return ReactorFlowKt.asFlux(withoutNull, context);
 	}
 

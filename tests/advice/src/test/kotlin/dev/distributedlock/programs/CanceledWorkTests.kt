@@ -17,9 +17,14 @@ package dev.distributedlock.programs
 
 import dev.distributedlock.LockLostException
 import dev.distributedlock.internal.call.CallWork
+import dev.distributedlock.internal.reactive.CoroutineLeases
+import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.Dispatchers
+import kotlinx.coroutines.ThreadContextElement
 import kotlinx.coroutines.coroutineScope
+import kotlinx.coroutines.flow.flow
 import kotlinx.coroutines.future.await
+import kotlinx.coroutines.job
 import kotlinx.coroutines.launch
 import kotlinx.coroutines.reactor.awaitSingleOrNull
 import kotlinx.coroutines.reactor.mono
@@ -27,6 +32,8 @@ import org.assertj.core.api.Assertions.assertThat
 import org.awaitility.Awaitility.await
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.extension.ExtendWith
+import org.junit.jupiter.params.ParameterizedTest
+import org.junit.jupiter.params.provider.CsvSource
 import org.springframework.boot.test.system.CapturedOutput
 import org.springframework.boot.test.system.OutputCaptureExtension
 import org.springframework.transaction.reactive.TransactionSynchronization
@@ -35,6 +42,8 @@ import reactor.core.publisher.Flux
 import reactor.core.publisher.Mono
 import java.time.Duration
 import java.util.concurrent.CompletableFuture
+import java.util.concurrent.atomic.AtomicBoolean
+import kotlin.coroutines.CoroutineContext
 
 /** How long a lock outlasts its call, in situations that generated programs rarely reach. */
 @ExtendWith(OutputCaptureExtension::class)
@@ -135,6 +144,29 @@ internal class CanceledWorkTests {
 		assertHeldUntil(application) { gates.open(start) }
 	}
 
+	/** An unconfined coroutine checks for a cancellation before it updates the context of its thread. */
+	@ParameterizedTest
+	@CsvSource("SUSPENDING, NONE", "SUSPENDING, REQUIRED", "SUSPENDING, REQUIRES_NEW", "FLOW, NONE", "FLOW, REQUIRED")
+	fun unconfinedFunctionThatIsCanceledWhileItStartsDoesNotRunWithoutItsLock(style: Style, propagation: Propagation) = with { application, _ ->
+		// The function then starts on another thread, outside the event loop of its caller.
+		application.store.remote = true
+		val other = application.registry.acquireAsync(application.request("1", Mode.EXCLUSIVE)).toCompletableFuture().soon()
+		val bean = application.locked(Mode.EXCLUSIVE, propagation)
+		val ranWithoutLock = AtomicBoolean()
+		val firstLine = { ranWithoutLock.set(application.monitor.held().isEmpty()) }
+		val pause = PauseBeforeFirstLine()
+		val call = CoroutineScope(Dispatchers.Unconfined + pause).launch {
+			if (style == Style.FLOW) bean.flow(key, flow { firstLine() }).collect {} else bean.suspending(key) { firstLine() }
+		}
+		other.close()
+		val start = nextGate()
+		call.cancel()
+		await().during(Duration.ofMillis(200)).pollInterval(Duration.ofMillis(10)).until { gates.settle(); true }
+		gates.open(start)
+		eventually { pause.ended.isDone && application.monitor.held().isEmpty() }
+		assertThat(ranWithoutLock).isFalse()
+	}
+
 	@Test
 	fun failedMonoKeepsItsLockWhileItsStartBlocks() = with { application, plain ->
 		val branch = CompletableFuture<Unit>()
@@ -189,5 +221,24 @@ internal class CanceledWorkTests {
 
 	private fun with(test: (Application, Methods) -> Unit) = Application.run(time, "1h", database.threadManager, database.reactiveManager) {
 		test(it, it.locked(Mode.EXCLUSIVE, Propagation.NONE))
+	}
+
+	/** Stands for a thread that is descheduled while it starts the first coroutine of a locked function. */
+	private inner class PauseBeforeFirstLine : ThreadContextElement<Unit> {
+
+		val ended = CompletableFuture<Unit>()
+
+		private val paused = AtomicBoolean()
+
+		override val key = object : CoroutineContext.Key<PauseBeforeFirstLine> {}
+
+		override fun updateThreadContext(context: CoroutineContext) {
+			if (CoroutineLeases.workIn(context) != null && !paused.getAndSet(true)) {
+				context.job.invokeOnCompletion { ended.complete(Unit) }
+				gates.block("start")
+			}
+		}
+
+		override fun restoreThreadContext(context: CoroutineContext, oldState: Unit) = Unit
 	}
 }
