@@ -20,6 +20,7 @@ import dev.distributedlock.internal.call.CallWork
 import dev.distributedlock.internal.reactive.CoroutineLeases
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.Dispatchers
+import kotlinx.coroutines.Job
 import kotlinx.coroutines.ThreadContextElement
 import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.flow.flow
@@ -28,6 +29,7 @@ import kotlinx.coroutines.job
 import kotlinx.coroutines.launch
 import kotlinx.coroutines.reactor.awaitSingleOrNull
 import kotlinx.coroutines.reactor.mono
+import kotlinx.coroutines.withContext
 import org.assertj.core.api.Assertions.assertThat
 import org.awaitility.Awaitility.await
 import org.junit.jupiter.api.Test
@@ -42,6 +44,7 @@ import reactor.core.publisher.Flux
 import reactor.core.publisher.Mono
 import java.time.Duration
 import java.util.concurrent.CompletableFuture
+import java.util.concurrent.CopyOnWriteArrayList
 import java.util.concurrent.atomic.AtomicBoolean
 import kotlin.coroutines.CoroutineContext
 
@@ -152,19 +155,24 @@ internal class CanceledWorkTests {
 		application.store.remote = true
 		val other = application.registry.acquireAsync(application.request("1", Mode.EXCLUSIVE)).toCompletableFuture().soon()
 		val bean = application.locked(Mode.EXCLUSIVE, propagation)
-		val ranWithoutLock = AtomicBoolean()
-		val firstLine = { ranWithoutLock.set(application.monitor.held().isEmpty()) }
-		val pause = PauseBeforeFirstLine()
+		val pause = PauseBeforeFirstLine(application, skipped = 0)
 		val call = CoroutineScope(Dispatchers.Unconfined + pause).launch {
-			if (style == Style.FLOW) bean.flow(key, flow { firstLine() }).collect {} else bean.suspending(key) { firstLine() }
+			if (style == Style.FLOW) bean.flow(key, flow { pause.firstLine() }).collect {} else bean.suspending(key) { pause.firstLine() }
 		}
 		other.close()
-		val start = nextGate()
-		call.cancel()
-		await().during(Duration.ofMillis(200)).pollInterval(Duration.ofMillis(10)).until { gates.settle(); true }
-		gates.open(start)
-		eventually { pause.ended.isDone && application.monitor.held().isEmpty() }
-		assertThat(ranWithoutLock).isFalse()
+		pause.assertThatCancellationIsSafe(call)
+	}
+
+	/** The reference recommends a dispatcher, because the library has no advice around such a callee. */
+	@Test
+	fun dispatchedCalleeThatIsCanceledWhileItStartsDoesNotRunWithoutTheLock() = with { application, plain ->
+		val pause = PauseBeforeFirstLine(application, skipped = 2)
+		val call = CoroutineScope(Dispatchers.Unconfined + pause).launch {
+			plain.suspending(key) {
+				withContext(Dispatchers.Default) { application.unlocked(Propagation.REQUIRED).suspending(key) { pause.firstLine() } }
+			}
+		}
+		pause.assertThatCancellationIsSafe(call)
 	}
 
 	@Test
@@ -223,22 +231,33 @@ internal class CanceledWorkTests {
 		test(it, it.locked(Mode.EXCLUSIVE, Propagation.NONE))
 	}
 
-	/** Stands for a thread that is descheduled while it starts the first coroutine of a locked function. */
-	private inner class PauseBeforeFirstLine : ThreadContextElement<Unit> {
+	/** Stands for a thread that is descheduled while it starts the coroutine of a locked call that follows the `skipped` ones. */
+	private inner class PauseBeforeFirstLine(private val application: Application, private val skipped: Int) : ThreadContextElement<Unit> {
 
-		val ended = CompletableFuture<Unit>()
+		private val started = CopyOnWriteArrayList<Job>()
 
-		private val paused = AtomicBoolean()
+		private val ranWithoutLock = AtomicBoolean()
 
 		override val key = object : CoroutineContext.Key<PauseBeforeFirstLine> {}
 
 		override fun updateThreadContext(context: CoroutineContext) {
-			if (CoroutineLeases.workIn(context) != null && !paused.getAndSet(true)) {
-				context.job.invokeOnCompletion { ended.complete(Unit) }
+			if (CoroutineLeases.workIn(context) != null && started.addIfAbsent(context.job) && started.indexOf(context.job) == skipped) {
 				gates.block("start")
 			}
 		}
 
 		override fun restoreThreadContext(context: CoroutineContext, oldState: Unit) = Unit
+
+		fun firstLine() = ranWithoutLock.set(application.monitor.held().isEmpty())
+
+		fun assertThatCancellationIsSafe(call: Job) {
+			val start = nextGate()
+			call.cancel()
+			// Leaves time for an early release.
+			await().during(Duration.ofMillis(200)).pollInterval(Duration.ofMillis(10)).until { gates.settle(); true }
+			gates.open(start)
+			eventually { started.all { it.isCompleted } && application.monitor.held().isEmpty() }
+			assertThat(ranWithoutLock).isFalse()
+		}
 	}
 }
