@@ -169,8 +169,8 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 
 	/**
 	 * Starts the coroutine of a locked function, unless its call has been canceled. A
-	 * call that is canceled in the meantime keeps its locks until the coroutine is
-	 * registered.
+	 * call that is canceled or fails in the meantime keeps its locks until the coroutine
+	 * is registered.
 	 * @param context the context of the coroutine
 	 * @param start starts the coroutine
 	 * @return {@code false} if it was not started
@@ -181,7 +181,7 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 			start.run();
 			return true;
 		}
-		CallWork.Part part = element.work.begin(element.work::isCanceled);
+		CallWork.Part part = element.work.begin(element.work.cutShortFromNow());
 		try {
 			element.replaceStart(part);
 			// Read after the part has begun, so that a later cancellation finds the part.

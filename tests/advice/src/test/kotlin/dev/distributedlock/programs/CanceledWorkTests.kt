@@ -16,6 +16,7 @@
 package dev.distributedlock.programs
 
 import dev.distributedlock.LockLostException
+import dev.distributedlock.interceptor.call.CoroutineCall
 import dev.distributedlock.internal.call.CallWork
 import dev.distributedlock.internal.reactive.CoroutineLeases
 import kotlinx.coroutines.CoroutineScope
@@ -46,6 +47,7 @@ import java.time.Duration
 import java.util.concurrent.CompletableFuture
 import java.util.concurrent.CopyOnWriteArrayList
 import java.util.concurrent.atomic.AtomicBoolean
+import kotlin.coroutines.Continuation
 import kotlin.coroutines.CoroutineContext
 
 /** How long a lock outlasts its call, in situations that generated programs rarely reach. */
@@ -211,6 +213,32 @@ internal class CanceledWorkTests {
 		first.end()
 		assertHeldUntil(application, second::end)
 	}
+
+	@Test
+	fun adviceInsideTheLockCleansUpIfACanceledFunctionIsNotStarted() = with { application, _ ->
+		val lease = application.registry.acquireAsync(application.request("1", Mode.EXCLUSIVE)).toCompletableFuture().soon()
+		val work = CallWork(listOf(lease), emptyList(), null)
+		val events = CopyOnWriteArrayList<String>()
+		val function = mono(Dispatchers.Unconfined) { events += "function" }.doFinally { events += "cleanup" }
+		work.cancel()
+		assertThat(guarded(function, work).toFuture()).isCompletedExceptionally()
+		assertThat(events).containsExactly("cleanup")
+		lease.close()
+	}
+
+	@Test
+	fun timeoutOfAdviceInsideTheLockWaitsForAFunctionThatIsStarting() = with { application, _ ->
+		val lease = application.registry.acquireAsync(application.request("1", Mode.EXCLUSIVE)).toCompletableFuture().soon()
+		val work = CallWork(listOf(lease), emptyList(), null)
+		gates.execute { guarded(Mono.fromCallable { gates.block("start") }, work).subscribe() }
+		val start = nextGate()
+		work.cutShort()
+		work.end(lease::closeAsync)
+		assertHeldUntil(application) { gates.open(start) }
+	}
+
+	private fun guarded(function: Mono<*>, work: CallWork) =
+		CoroutineCall.guardStart(function, Continuation<Unit>(CoroutineLeases(work)) {}) as Mono<*>
 
 	private fun assertHeldUntil(application: Application, end: () -> Unit) {
 		await().during(Duration.ofMillis(200)).pollInterval(Duration.ofMillis(10))
