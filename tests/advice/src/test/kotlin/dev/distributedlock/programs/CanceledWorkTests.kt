@@ -227,6 +227,21 @@ internal class CanceledWorkTests {
 	}
 
 	@Test
+	fun adviceInsideTheLockHasTheReactorContextIfACanceledFunctionIsNotStarted() = with { application, _ ->
+		val lease = application.registry.acquireAsync(application.request("1", Mode.EXCLUSIVE)).toCompletableFuture().soon()
+		val work = CallWork(listOf(lease), emptyList(), null)
+		val events = CopyOnWriteArrayList<String>()
+		val function = Mono.deferContextual { context ->
+			events += context.getOrEmpty<String>("tenant").orElse("no tenant")
+			mono(Dispatchers.Unconfined) { events += "function" }
+		}
+		work.cancel()
+		assertThat(guarded(function, work).contextWrite { it.put("tenant", "acme") }.toFuture()).isCompletedExceptionally()
+		assertThat(events).containsExactly("acme")
+		lease.close()
+	}
+
+	@Test
 	fun timeoutOfAdviceInsideTheLockWaitsForAFunctionThatIsStarting() = with { application, _ ->
 		val lease = application.registry.acquireAsync(application.request("1", Mode.EXCLUSIVE)).toCompletableFuture().soon()
 		val work = CallWork(listOf(lease), emptyList(), null)
