@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.transaction;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,9 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns, once per method, that a lock is acquired after entities were read: they are
- * either arguments or in the thread's persistence context, as with Boot's open session in
- * view.
+ * Warns, once per method, that code under a lock may see entities from before the lock,
+ * because {@link EarlyEntities} cannot bring them up to date.
  */
 // An empty context is harmless, because everything that is read later is read under the
 // lock. The check therefore looks for entities, not for contexts.
@@ -50,25 +50,59 @@ final class EarlyEntitiesNotice {
 	 * @param call the called method
 	 * @param requests the locks
 	 * @param arguments the arguments of the call
-	 * @param sameContext whether the call uses the caller's persistence context
+	 * @param context how the call uses the caller's persistence context
 	 */
-	void report(String call, List<LockRequest> requests, @Nullable Object[] arguments, boolean sameContext) {
+	void report(String call, List<LockRequest> requests, @Nullable Object[] arguments, Context context) {
 		if (!HeldConnections.JPA || this.reported.contains(call) || this.reported.size() >= LIMIT) {
 			return;
 		}
 		List<String> locks = ActiveTransactionNotice.notHeld(requests, CallContext::leasesOf);
-		List<String> before = locks.isEmpty() ? List.of()
-				: this.inspection.get(() -> ManagedEntities.knownTo(arguments, sameContext)).orElse(List.of());
-		if (!before.isEmpty() && this.reported.add(call)) {
-			logger.warn("{} takes lock {} after these entities were read: {}. They may be older than the lock: "
-					+ "saving them overwrites what the previous holder has committed, and a persistence context "
-					+ "does not reload them. Pass ids to the method, and read the entities in it. If a request has "
-					+ "read them before, also set spring.jpa.open-in-view=false; otherwise, the call keeps a "
-					+ "database connection while it waits. Alternatively, refresh the entities under the lock; a "
-					+ "@Version attribute turns a lost update into an error. Reported once for each method; see "
-					+ Guides.URL + "reference/transactions.md#entities-loaded-before-the-lock", call, locks,
-					String.join(", ", before));
+		if (!locks.isEmpty()) {
+			this.inspection
+				.get(() -> ManagedEntities.knownTo(arguments, context != Context.SUSPENDED,
+						(bound) -> EarlyEntities.willUpdate(bound, requests, context)))
+				.filter((types) -> !types.isEmpty() && isFirst(call))
+				.ifPresent((types) -> warn(call, locks, types));
 		}
+	}
+
+	/**
+	 * Reports entities whose rows have changes that could not be copied.
+	 * @param locks the names of the locks
+	 * @param types the types of the entities
+	 */
+	void reportStale(List<String> locks, Set<String> types) {
+		if (!types.isEmpty() && isFirst(locks.toString())) {
+			warn("A call", locks, types);
+		}
+	}
+
+	private boolean isFirst(String call) {
+		return this.reported.size() < LIMIT && this.reported.add(call);
+	}
+
+	private static void warn(String call, List<String> locks, Collection<String> types) {
+		logger.warn("{} takes lock {} after these entities were read: {}. They cannot be brought up to date, so "
+				+ "the method may decide on old data. An update that would overwrite a newer column fails, but "
+				+ "saving a detached entity or a collection may overwrite what the previous holder has "
+				+ "committed. Pass ids to the method, and read the entities in it. If a request has read them "
+				+ "before, also set spring.jpa.open-in-view=false, or refresh them under the lock. Reported once "
+				+ "for each method; see " + Guides.URL + "reference/transactions.md#entities-loaded-before-the-lock",
+				call, locks, String.join(", ", types));
+	}
+
+	/** How a call uses the persistence context of its caller. */
+	enum Context {
+
+		/** The call uses it as it is. */
+		SHARED,
+
+		/** The call begins a transaction in it, before its method runs. */
+		IN_NEW_TRANSACTION,
+
+		/** The call may have a context of its own. */
+		SUSPENDED
+
 	}
 
 }

@@ -16,13 +16,12 @@
 package dev.distributedlock.transaction;
 
 import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -31,7 +30,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.PersistenceException;
 import jakarta.persistence.Version;
-import org.hibernate.Session;
+import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.proxy.HibernateProxy;
 import org.hibernate.resource.jdbc.spi.LogicalConnectionImplementor;
@@ -52,26 +51,39 @@ final class ManagedEntities {
 	}
 
 	/**
-	 * Returns the types of the entities that the current thread has already read, or that
-	 * are among the arguments of its call.
+	 * Returns the types of the entities that a call may use with data from before its
+	 * locks: in the thread's persistence contexts, and among its arguments.
 	 * @param sameContext whether the call uses the caller's persistence context
+	 * @param getsUpdated whether the locks bring a context up to date
 	 */
-	static List<String> knownTo(@Nullable Object[] arguments, boolean sameContext) {
+	static List<String> knownTo(@Nullable Object[] arguments, boolean sameContext,
+			Predicate<BoundSession> getsUpdated) {
 		Set<String> types = new TreeSet<>();
-		boolean open = false;
-		for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
-			if (resource instanceof EntityManagerHolder holder) {
-				open = true;
-				if (sameContext) {
-					of(holder).forEach(types::add);
+		List<BoundSession> shared = sameContext ? BoundSession.all() : List.of();
+		for (BoundSession bound : shared) {
+			if (bound.context().getNumberOfManagedEntities() > 0 && !getsUpdated.test(bound)) {
+				for (Map.Entry<Object, EntityEntry> each : bound.context().reentrantSafeEntityEntries()) {
+					types.add(each.getValue().getEntityName());
 				}
 			}
 		}
+		boolean open = TransactionSynchronizationManager.getResourceMap()
+			.values()
+			.stream()
+			.anyMatch(EntityManagerHolder.class::isInstance);
 		for (Object entity : ArgumentContents.find(arguments, open, ManagedEntities::isSaved)) {
-			types.add((entity instanceof HibernateProxy proxy) ? proxy.getHibernateLazyInitializer().getEntityName()
-					: entity.getClass().getName());
+			if (shared.stream().noneMatch((bound) -> manages(bound, entity))) {
+				types.add((entity instanceof HibernateProxy proxy) ? proxy.getHibernateLazyInitializer().getEntityName()
+						: entity.getClass().getName());
+			}
 		}
 		return List.copyOf(types);
+	}
+
+	private static boolean manages(BoundSession bound, Object entity) {
+		return (entity instanceof HibernateProxy proxy)
+				? bound.session().equals(proxy.getHibernateLazyInitializer().getSession())
+				: bound.context().isEntryFor(entity);
 	}
 
 	/** Returns whether an object is an entity with an id. New ones usually have none. */
@@ -127,25 +139,6 @@ final class ManagedEntities {
 		catch (PersistenceException | IllegalStateException ex) {
 			return null;
 		}
-	}
-
-	private static Stream<String> of(EntityManagerHolder holder) {
-		try {
-			Session context = holder.getEntityManager().unwrap(Session.class);
-			return context.getStatistics().getEntityKeys().stream().map(ManagedEntities::typeOf);
-		}
-		// Another provider, which does not offer this information, a closed context, or
-		// only a StatelessSession, which holds no entities.
-		catch (PersistenceException | IllegalStateException ex) {
-			return Stream.empty();
-		}
-	}
-
-	// Uses reflection, because the key class, EntityKey, is not part of
-	// Hibernate's API. In a native image, the method is not available.
-	private static String typeOf(Object key) {
-		Method name = ReflectionUtils.findMethod(key.getClass(), "getEntityName");
-		return (name != null) ? String.valueOf(ReflectionUtils.invokeMethod(name, key)) : "an entity";
 	}
 
 }

@@ -30,9 +30,10 @@ import org.springframework.core.Ordered;
 /**
  * Runs inside the transaction advice of a locked method. Observes whether a method with
  * {@code REQUIRES_NEW} or {@code NOT_SUPPORTED} has suspended the caller's transaction,
- * which then does not keep its locks. Gives a {@code Flow} its leases back, because that
- * advice collects it in a new coroutine, and guards the start of a suspending function,
- * because that advice moves it to another thread.
+ * which then does not keep its locks. Updates the entities that were read before the
+ * locks. Gives a {@code Flow} its leases back, because that advice collects it in a new
+ * coroutine, and guards the start of a suspending function, because that advice moves it
+ * to another thread.
  */
 // Has the same order as the transaction advice. Among advisors with equal order, the one
 // defined first runs first, and this one is defined after the transaction advisor.
@@ -68,7 +69,8 @@ public final class OwnTransactionAdvisor extends StaticMethodMatcherPointcutAdvi
 	public boolean matches(Method method, Class<?> targetClass) {
 		return this.operations.find(method, targetClass)
 			.filter((locked) -> locked.returns() == ReturnStyle.FLOW || locked.returns() == ReturnStyle.COROUTINE
-					|| this.own.areDeclared(method, targetClass))
+					|| this.own.areDeclared(method, targetClass)
+					|| (HeldConnections.JPA && this.own.enclosing(method, targetClass) != null))
 			.isPresent();
 	}
 

@@ -74,8 +74,11 @@ final class OwnTransactions {
 
 	/** Returns the transaction in which a method always runs, if it declares one. */
 	@Nullable TransactionAttribute enclosing(MethodInvocation invocation) {
-		TransactionAttribute declared = this.attributes.getTransactionAttribute(invocation.getMethod(),
-				AopUtils.getTargetClass(Objects.requireNonNull(invocation.getThis())));
+		return enclosing(invocation.getMethod(), AopUtils.getTargetClass(Objects.requireNonNull(invocation.getThis())));
+	}
+
+	@Nullable TransactionAttribute enclosing(Method method, Class<?> type) {
+		TransactionAttribute declared = this.attributes.getTransactionAttribute(method, type);
 		return (declared != null && (declared.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRED
 				|| declared.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW)) ? declared
 						: null;
@@ -100,7 +103,12 @@ final class OwnTransactions {
 				otherwise.run();
 			}
 		};
-		((ProxyMethodInvocation) invocation).setUserAttribute(CHECK, check);
+		whenEntered(invocation, check);
+	}
+
+	/** Sets the action that runs inside the transaction advice, before the method. */
+	static void whenEntered(MethodInvocation invocation, Runnable action) {
+		((ProxyMethodInvocation) invocation).setUserAttribute(CHECK, action);
 	}
 
 	/** Called inside the transaction advice, before the method runs. */

@@ -18,13 +18,10 @@ package dev.distributedlock.transaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-import dev.distributedlock.LockKey;
-import dev.distributedlock.LockRequest;
 import dev.distributedlock.internal.Guides;
 import dev.distributedlock.internal.Safeguard;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +30,6 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.jdbc.datasource.ConnectionHolder;
-import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -50,21 +46,6 @@ final class StaleReadNotice {
 	private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
 	private final Set<List<?>> asked = ConcurrentHashMap.newKeySet();
-
-	/**
-	 * Records locks of the current transaction.
-	 * @return whether one of them is new, so that earlier reads were not protected by it
-	 */
-	static boolean addLocks(List<LockRequest> requests) {
-		Locks held = TransactionSynchronizationManager.getSynchronizations()
-			.stream()
-			.filter(Locks.class::isInstance)
-			.map(Locks.class::cast)
-			.findFirst()
-			.orElseGet(Locks::new);
-		TransactionSynchronizationManager.registerSynchronization(held);
-		return held.keys.addAll(requests.stream().map(LockRequest::key).toList());
-	}
 
 	/**
 	 * Reports a call that has acquired a new lock.
@@ -108,13 +89,6 @@ final class StaleReadNotice {
 			this.inspection.failed(ex);
 			return null;
 		}
-	}
-
-	/** A synchronization is suspended and discarded together with its transaction. */
-	private static final class Locks implements TransactionSynchronization {
-
-		private final Set<LockKey> keys = new HashSet<>();
-
 	}
 
 }

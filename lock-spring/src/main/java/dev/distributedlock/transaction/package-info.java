@@ -27,6 +27,14 @@
  * StaleReadNotice                  the warning for a transaction-scoped lock
  * TransactionOrderReport           the warning at startup
  *
+ * JPA entities that were read before a lock
+ *
+ * EarlyEntities                    what a grant does with them (BoundSession, PersistenceUnit)
+ * IdentifiedEntities, EntityCopy   those that the key identifies get the changes of their rows
+ * EntityAges, EntityEvents, StaleUpdate    an update that would overwrite such a change fails
+ * EntityRow, StoredColumn          read and compare a row
+ * EarlyEntitiesNotice              the warning for what remains
+ *
  * A transaction that is about to commit
  *
  * CommitCheck                      rolls it back if a lock of its thread was lost (CommitCheckRegistration)

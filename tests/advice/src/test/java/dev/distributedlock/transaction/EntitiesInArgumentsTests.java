@@ -124,11 +124,11 @@ class EntitiesInArgumentsTests {
 	}
 
 	private static List<String> entitiesIn(@Nullable Object... arguments) {
-		return ManagedEntities.knownTo(arguments, true);
+		return ManagedEntities.knownTo(arguments, true, (bound) -> false);
 	}
 
 	private static List<String> entitiesIn(Object argument) {
-		return ManagedEntities.knownTo(new Object[] { argument }, true);
+		return ManagedEntities.knownTo(new Object[] { argument }, true, (bound) -> false);
 	}
 
 	record Holder(Object content) {

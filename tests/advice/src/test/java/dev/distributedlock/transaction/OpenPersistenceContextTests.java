@@ -58,11 +58,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("merge")
 class OpenPersistenceContextTests {
 
-	private static final String WARNING = "Shop.sell(String) takes lock [stock] after these entities were read: "
-			+ Stock.class.getName();
-
 	@Test
-	void entitiesThatWereReadBeforeTheLockAreReported(CapturedOutput output) {
+	void entityThatWasReadBeforeItsLockLosesNoUpdate(CapturedOutput output) {
 		with((context) -> {
 			CyclicBarrier bothRead = new CyclicBarrier(2);
 			Runnable sale = () -> request(context, (shop) -> {
@@ -73,23 +70,22 @@ class OpenPersistenceContextTests {
 			CompletableFuture<Void> other = CompletableFuture.runAsync(sale);
 			sale.run();
 			other.join();
-			// This is the problem that the warning describes: two were sold.
-			assertThat(context.getBean(Shop.class).read("a").remaining).isEqualTo(99);
-			assertThat(output).containsOnlyOnce(WARNING)
-				.contains("spring.jpa.open-in-view=false")
-				.contains("docs/reference/transactions.md#entities-loaded-before-the-lock");
+			assertThat(context.getBean(Shop.class).read("a").remaining).isEqualTo(98);
+			assertThat(output).doesNotContain("entities were read");
 		});
 	}
 
 	@Test
-	void lockOperationsAreReportedToo(CapturedOutput output) {
+	void entityThatTheKeyDoesNotIdentifyIsReported(CapturedOutput output) {
 		with((context) -> {
 			request(context, (shop) -> {
 				shop.read("a");
-				context.getBean(LockOperations.class).execute(LockRequest.of("stock", "a"), (lease) -> "done");
+				context.getBean(LockOperations.class).execute(LockRequest.of("stock", "all"), (lease) -> "done");
 			});
 			assertThat(output)
-				.contains("LockOperations of lock 'stock' takes lock [stock] after these entities were read");
+				.contains("LockOperations of lock 'stock' takes lock [stock] after these entities were read")
+				.contains("spring.jpa.open-in-view=false")
+				.contains("docs/reference/transactions.md#entities-loaded-before-the-lock");
 		});
 	}
 

@@ -18,6 +18,7 @@ package dev.distributedlock.transaction;
 import java.util.List;
 
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.transaction.EarlyEntitiesNotice.Context;
 import jakarta.persistence.EntityManager;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -49,13 +50,17 @@ class SafeguardTests {
 		try {
 			for (int i = 0; i < 2; i++) {
 				assertThat(connections.ofCurrentThread()).isNull();
-				notice.report("pay", List.of(LockRequest.of("orders")), new Object[0], true);
+				notice.report("pay", List.of(LockRequest.of("orders")), new Object[0], Context.SHARED);
+				EarlyEntities.lockedByTransaction(List.of(LockRequest.of("orders")), () -> true, false, notice)
+					.update();
 			}
 		}
 		finally {
 			TransactionSynchronizationManager.unbindResource(factory);
 		}
-		assertThat(output).containsOnlyOnce("exhaust the connection pool").containsOnlyOnce("Entities that were read");
+		assertThat(output).containsOnlyOnce("exhaust the connection pool")
+			.containsOnlyOnce("Entities that were read")
+			.containsOnlyOnce("may stay stale");
 	}
 
 }

@@ -29,6 +29,8 @@ import dev.distributedlock.idempotency.IdempotencyMismatchException;
 import dev.distributedlock.interceptor.InvalidLockDeclarationException;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.dao.OptimisticLockingFailureException;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -49,6 +51,9 @@ enum Difference {
 	 * method does so.
 	 */
 	ENTITY_READ_BEFORE_LOCK("after these entities were read"),
+
+	/** Hibernate cannot tell a blind write from one that is based on the old value. */
+	BLIND_WRITE(OptimisticLockingFailureException.class, "was read before its lock"),
 
 	/** After a rename, old and new instances would not exclude each other. */
 	CLASS_NAME_IN_KEY("contains the name of the class"),

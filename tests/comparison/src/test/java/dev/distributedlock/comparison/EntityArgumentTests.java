@@ -30,6 +30,7 @@ import org.hibernate.Hibernate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -99,6 +100,35 @@ class EntityArgumentTests extends Comparison {
 		assertPaid(14);
 	}
 
+	@Test
+	void entityOfTheKeyShowsTheNewValueUnlikeAVariable() {
+		shared(Requests.class).run(() -> {
+			Customer customer = loadAndLetARivalRename(2);
+			String before = customer.getName();
+			assertThat(this.orders.nameOf(customer)).isEqualTo(usesLibrary() ? "theirs" : "old");
+			assertThat(before).isEqualTo("old");
+		});
+	}
+
+	@Test
+	void blindWriteIsRefusedUnlessTheEntityIsRefreshed() {
+		expectWarning(Difference.ENTITY_READ_BEFORE_LOCK);
+		shared(Requests.class).run(() -> {
+			Customer customer = loadAndLetARivalRename(3);
+			assertOnlyLibraryFails(Difference.BLIND_WRITE, () -> this.orders.rename(customer, false));
+			Customer other = loadAndLetARivalRename(4);
+			this.orders.rename(other, true);
+		});
+		assertThat(shared(Customers.class).findById(4L).orElseThrow().getName()).isEqualTo("mine");
+	}
+
+	private Customer loadAndLetARivalRename(long id) {
+		shared(JdbcTemplate.class).update("insert into customer (id, name) values (?, 'old')", id);
+		Customer customer = shared(Customers.class).findById(id).orElseThrow();
+		shared(JdbcTemplate.class).update("update customer set name = 'theirs' where id = ?", id);
+		return customer;
+	}
+
 	private void assertPaid(long id) {
 		assertThat(shared(Purchases.class).load(id).getPaid()).isOne();
 	}
@@ -147,6 +177,21 @@ class EntityArgumentTests extends Comparison {
 		@DistributedLock(name = "orders", key = "#id")
 		void payAfterLogin(long id) {
 			update(id);
+		}
+
+		@DistributedLock(name = "customers", key = "#customer.id")
+		String nameOf(Customer customer) {
+			HeldLocks.assertAny();
+			return customer.getName();
+		}
+
+		@Transactional
+		@DistributedLock(name = "names")
+		void rename(Customer customer, boolean refresh) {
+			if (refresh) {
+				this.entities.refresh(customer);
+			}
+			customer.setName("mine");
 		}
 
 		private void update(long id) {

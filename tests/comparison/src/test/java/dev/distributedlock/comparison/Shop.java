@@ -56,6 +56,7 @@ class Shop {
 
 	@Entity(name = "Customer")
 	@Getter
+	@Setter
 	public static class Customer {
 
 		@Id

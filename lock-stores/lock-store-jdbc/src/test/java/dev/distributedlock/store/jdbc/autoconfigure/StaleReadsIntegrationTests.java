@@ -55,6 +55,7 @@ import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfigu
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
@@ -66,6 +67,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests a transaction that checks the stock, acquires a transaction-scoped lock, and
@@ -108,10 +110,12 @@ class StaleReadsIntegrationTests {
 	}
 
 	@Test
-	void entitiesAreReported(CapturedOutput output) {
+	void entitiesAreReportedAndTheirUpdateIsRejected(CapturedOutput output) {
 		runner(DatabaseServer.POSTGRESQL).withUserConfiguration(Jpa.class)
 			.withBean(JpaStock.class)
-			.run((context) -> assertStale(context, true, output, "entities were read"));
+			.run((context) -> assertThatExceptionOfType(OptimisticLockingFailureException.class)
+				.isThrownBy(() -> isSoldTwice(context, Sales::sell)));
+		assertThat(output).containsOnlyOnce("Sales.sell() takes lock [stock] after these entities were read");
 	}
 
 	/** A listener that has begun the transaction calls the method twice. */
