@@ -38,8 +38,10 @@ import org.springframework.transaction.TransactionExecutionListener;
  * subscribes to it. That thread knows its call in a coroutine, and while a publisher starts.
  *
  * After a publisher has switched threads, it does not. Such a transaction may belong to any call
- * that was running when it began, so each of these waits for its commit if it is cut short.
- * None waits for it before that: it may belong to a caller that is waiting for the lock.
+ * that was running when it began, so each of these waits for its commit if it is canceled, times
+ * out, or fails while WatchedContext shows an active transaction. Any other failure must not wait,
+ * because Spring reports the end of a commit only after the callbacks of that other request. None
+ * waits for it before its commit: it may belong to a caller that is waiting for the lock.
  */
 final class ReactiveCommits implements TransactionExecutionListener {
 

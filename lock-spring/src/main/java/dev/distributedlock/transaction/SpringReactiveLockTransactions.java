@@ -28,6 +28,7 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.interceptor.call.ReactiveLockTransactions;
 import dev.distributedlock.internal.call.CallContext;
+import dev.distributedlock.internal.call.CallWork;
 import dev.distributedlock.internal.call.HeldLeases;
 import dev.distributedlock.internal.call.KeptLeases;
 import dev.distributedlock.internal.hook.LockTransactions.Release;
@@ -35,6 +36,7 @@ import dev.distributedlock.reactive.ReactiveLockContext;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
+import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
 import org.springframework.transaction.NoTransactionException;
@@ -93,6 +95,11 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 	}
 
 	@Override
+	public Context watch(Context context, CallWork work) {
+		return WatchedContext.of(context, work);
+	}
+
+	@Override
 	public ReactiveLockTransactions ofCoroutines() {
 		return ofCoroutines(this);
 	}
@@ -129,6 +136,11 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 		@Override
 		public Mono<Active> beforeAcquire(String call, List<LockRequest> requests) {
 			return SpringReactiveLockTransactions.this.beforeAcquire(call, requests, this.invocation);
+		}
+
+		@Override
+		public Context watch(Context context, CallWork work) {
+			return SpringReactiveLockTransactions.this.watch(context, work);
 		}
 
 		@Override

@@ -38,6 +38,7 @@
  * A transaction that is about to commit
  *
  * CommitCheck                      rolls it back if a lock of its thread was lost (CommitCheckRegistration)
+ * ReactiveCommits                  the same for reactive ones; keeps the locks during a commit (WatchedContext)
  * LossCheck                        rejects the commit
  *
  * A transaction of a data source

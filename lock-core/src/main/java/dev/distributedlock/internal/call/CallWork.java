@@ -25,12 +25,14 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockLease;
+import dev.distributedlock.internal.Causes;
 import dev.distributedlock.internal.concurrent.Futures;
 import dev.distributedlock.internal.concurrent.Timeline;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +93,11 @@ public final class CallWork {
 
 	/** How often some of the work was canceled. */
 	private final AtomicInteger cuts = new AtomicInteger();
+
+	/** Whether a transaction whose call is not known may be one that was canceled. */
+	private volatile boolean awaitsUnowned;
+
+	private volatile BooleanSupplier inTransaction = () -> false;
 
 	private volatile boolean canceled;
 
@@ -177,10 +184,31 @@ public final class CallWork {
 
 	/**
 	 * Records that some of the work may have been canceled by the call itself, as by a
-	 * timeout or by the failure of another branch.
+	 * timeout.
 	 */
 	public void cutShort() {
+		this.awaitsUnowned = true;
 		this.cuts.incrementAndGet();
+	}
+
+	/**
+	 * Records that the work has failed, which cancels its other branches.
+	 * @param failure the failure
+	 */
+	// Most failures interrupt no commit, and must not wait for other requests.
+	public void fail(Throwable failure) {
+		if (this.inTransaction.getAsBoolean() || Causes.anyMatch(failure, TimeoutException.class::isInstance)) {
+			this.awaitsUnowned = true;
+		}
+		this.cuts.incrementAndGet();
+	}
+
+	/**
+	 * Lets a failure find out whether it has interrupted a transaction.
+	 * @param inTransaction whether a transaction of the work is active; must not block
+	 */
+	public void inTransactionIf(BooleanSupplier inTransaction) {
+		this.inTransaction = inTransaction;
 	}
 
 	/**
@@ -275,7 +303,7 @@ public final class CallWork {
 
 	private List<Part> awaitedParts() {
 		List<Part> awaited = new ArrayList<>(this.parts);
-		if (this.cuts.get() > 0) {
+		if (this.awaitsUnowned) {
 			synchronized (UNOWNED) {
 				UNOWNED.stream()
 					.filter((part) -> part.number > this.earlierUnowned && part.number <= this.lastUnowned)

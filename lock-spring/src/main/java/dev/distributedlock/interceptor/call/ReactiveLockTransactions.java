@@ -19,11 +19,13 @@ import java.util.List;
 
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.internal.call.CallWork;
 import dev.distributedlock.internal.call.HeldLeases;
 import dev.distributedlock.internal.call.KeptLeases;
 import dev.distributedlock.internal.hook.LockTransactions;
 import org.aopalliance.intercept.MethodInvocation;
 import reactor.core.publisher.Mono;
+import reactor.util.context.Context;
 
 /**
  * Determines how reactive transactions affect the locks that are acquired while they are
@@ -63,6 +65,16 @@ public interface ReactiveLockTransactions {
 	 */
 	default ReactiveLockTransactions ofCoroutines() {
 		return this;
+	}
+
+	/**
+	 * Lets a call know whether a transaction that its work has begun is still active.
+	 * @param context the Reactor context for the work
+	 * @param work the call
+	 * @return the context to use instead
+	 */
+	default Context watch(Context context, CallWork work) {
+		return context;
 	}
 
 	/** An active transaction. */
