@@ -18,10 +18,14 @@ package dev.distributedlock.transaction;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.BooleanSupplier;
 
+import dev.distributedlock.LockLease;
 import dev.distributedlock.internal.call.CallContext;
 import dev.distributedlock.internal.call.CallWork;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +34,9 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 
 /**
- * Makes reactive transactions part of the {@link CallWork} that begins them. A commit
- * continues after a cancellation, and the subscriber is not notified of its end.
+ * Ties reactive transactions to the call that begins them. They are rolled back if it has
+ * lost a lock. They are also part of its {@link CallWork}, because a commit continues
+ * after a cancellation, and the subscriber is not notified of its end.
  */
 /*-
  * A listener does not get the Reactor context, but a transaction begins on the thread that
@@ -53,6 +58,12 @@ final class ReactiveCommits implements TransactionExecutionListener {
 	// Spring does not report the end of a transaction that is canceled while it begins.
 	private final Map<TransactionExecution, Running> running = Collections.synchronizedMap(new WeakHashMap<>());
 
+	private final LossCheck losses;
+
+	ReactiveCommits(LossCheck losses) {
+		this.losses = losses;
+	}
+
 	@Override
 	public void beforeBegin(TransactionExecution transaction) {
 		this.running.put(transaction, new Running(transaction, CallContext.work()));
@@ -70,7 +81,23 @@ final class ReactiveCommits implements TransactionExecutionListener {
 	public void beforeCommit(TransactionExecution transaction) {
 		Running known = this.running.get(transaction);
 		if (known != null) {
+			// A savepoint commits nothing, and its transaction is checked later.
+			if (!transaction.isNested()) {
+				check(known, transaction);
+			}
 			known.committing = true;
+		}
+	}
+
+	/** Throws an exception if a lock was lost. The manager then rolls back. */
+	private void check(Running known, TransactionExecution transaction) {
+		// A caller that is told that nothing was committed may repeat the call.
+		if (known.work != null && known.work.mayHaveUnownedTransactions()) {
+			this.losses.committed(known.leases);
+		}
+		this.losses.check(known.leases, known.leases, transaction.getTransactionName());
+		if (!transaction.isReadOnly()) {
+			this.losses.committed(known.leases);
 		}
 	}
 
@@ -98,6 +125,9 @@ final class ReactiveCommits implements TransactionExecutionListener {
 
 		private final @Nullable CallWork work;
 
+		/** Includes those of a blocking call, which has no {@link CallWork}. */
+		private final Set<LockLease> leases = new LinkedHashSet<>(CallContext.checkedAtCommit());
+
 		private final BooleanSupplier cutShort;
 
 		private volatile CallWork.@Nullable Part part;
@@ -107,6 +137,7 @@ final class ReactiveCommits implements TransactionExecutionListener {
 		Running(TransactionExecution transaction, @Nullable CallWork work) {
 			this.transaction = new WeakReference<>(transaction);
 			this.work = work;
+			this.leases.addAll((work != null) ? work.leases() : List.of());
 			this.cutShort = (work != null) ? work.cutShortFromNow() : () -> false;
 		}
 
