@@ -158,6 +158,15 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 	}
 
 	/**
+	 * Returns whether a coroutine runs in one of Spring's reactive transactions.
+	 * @param context the context of the coroutine
+	 * @return {@code true} also if that transaction is suspended
+	 */
+	public static boolean isInTransaction(CoroutineContext context) {
+		return REACTOR_IS_PRESENT && Reactor.hasTransaction(context);
+	}
+
+	/**
 	 * Runs code of the call outside its coroutines, such as the advice that starts them.
 	 * @param context the context of these coroutines
 	 * @return a scope that must be closed by the current thread
@@ -248,12 +257,20 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 	/** Separate, because {@code withLock} does not need Reactor. */
 	private static final class Reactor {
 
+		/** The key of a transaction, by name because this module does not use Spring. */
+		private static final String TRANSACTION = "org.springframework.transaction.reactive.TransactionContext";
+
 		static List<LockLease> leases(CoroutineContext context) {
 			return ReactorLeases.leases(of(context));
 		}
 
 		static @Nullable CallWork work(CoroutineContext context) {
 			return ReactorLeases.work(of(context));
+		}
+
+		static boolean hasTransaction(CoroutineContext context) {
+			return of(context).stream()
+				.anyMatch((entry) -> entry.getKey() instanceof Class<?> key && key.getName().equals(TRANSACTION));
 		}
 
 		static boolean isSubscription(CoroutineContext context) {

@@ -21,15 +21,19 @@ import dev.distributedlock.LockLostException
 import dev.distributedlock.LockRegistry
 import dev.distributedlock.LockRequest
 import dev.distributedlock.internal.call.CallWork
+import dev.distributedlock.internal.call.DelayedCancellation
 import dev.distributedlock.internal.call.LeaseHooks
 import dev.distributedlock.internal.call.LockLosses
 import dev.distributedlock.internal.reactive.CoroutineLeases
 import kotlinx.coroutines.CancellationException
+import kotlinx.coroutines.Job
 import kotlinx.coroutines.NonCancellable
 import kotlinx.coroutines.currentCoroutineContext
+import kotlinx.coroutines.ensureActive
 import kotlinx.coroutines.future.await
 import kotlinx.coroutines.isActive
 import kotlinx.coroutines.withContext
+import java.util.concurrent.CompletableFuture
 import java.util.concurrent.CompletionStage
 import kotlin.coroutines.CoroutineContext
 
@@ -47,6 +51,10 @@ import kotlin.coroutines.CoroutineContext
  * suspending or not, and to blocking acquisitions. It also applies in coroutines that [body] starts in its own scope
  * (`coroutineScope`, `withContext`), which do not exclude each other. [LockContext] contains the lease while [body] runs, on
  * any thread. `runBlocking` in [body] is a separate caller.
+ *
+ * If the caller is canceled, a [body] that has begun continues under its lock, so that no write is still in flight at the
+ * release. It is canceled just under five seconds later, and this function waits for its end. In a reactive transaction of
+ * the caller, it is canceled immediately. To limit the work itself, use `withTimeout` inside [body].
  *
  * The lock is released when [body] and the coroutines of its scope have ended, even after cancellation. That includes the
  * suspending functions of beans that it has called, and their commits. An exception thrown by [body] is rethrown; if the
@@ -78,7 +86,7 @@ public suspend fun <T> LockRegistry.withLock(request: LockRequest, body: suspend
 		val begun = CallWork(listOf(lease), CoroutineLeases.leasesIn(caller), CoroutineLeases.workIn(caller))
 		work = begun
 		begun.abandonIf { !caller.isActive }
-		withContext(CoroutineLeases.elementsFor(caller, begun)) {
+		withDelayedCancellation(begun) {
 			began = true
 			body(lease)
 		}
@@ -95,6 +103,32 @@ public suspend fun <T> LockRegistry.withLock(request: LockRequest, body: suspend
 	}
 	end()
 	return result
+}
+
+/** Runs [body] as the work of a call, and does not return before it has ended. */
+private suspend fun <T> withDelayedCancellation(work: CallWork, body: suspend () -> T): T {
+	val caller = currentCoroutineContext()
+	caller.ensureActive()
+	val parent = Job()
+	val end = CompletableFuture<Unit>()
+	// A child without work completes as soon as the caller is canceled.
+	val sentinel = Job(caller[Job])
+	sentinel.invokeOnCompletion { cause ->
+		val cancel = { parent.cancel(cause as? CancellationException) }
+		when {
+			cause == null -> Unit
+			// The transaction is rolled back, so further statements would be auto-committed.
+			CoroutineLeases.isInTransaction(caller) -> cancel()
+			else -> DelayedCancellation.schedule(work, end, cancel)
+		}
+	}
+	try {
+		return withContext(CoroutineLeases.elementsFor(caller, work) + parent) { body() }.also { caller.ensureActive() }
+	} finally {
+		sentinel.complete()
+		parent.complete()
+		end.complete(Unit)
+	}
 }
 
 /** Waits for a lease. Releases a lease that is granted after the coroutine was canceled. */
