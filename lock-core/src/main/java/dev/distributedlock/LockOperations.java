@@ -31,6 +31,11 @@ import org.jspecify.annotations.Nullable;
  * the code has returned. If the code itself throws an exception, the caller always
  * receives that exception, with the loss added as a suppressed one.
  * <p>
+ * <strong>Asynchronous results.</strong> If the code returns an unfinished
+ * {@code CompletionStage}, the lock is held until that stage completes. A publisher, such
+ * as a {@code Mono}, causes an {@link IllegalStateException}, because its work would run
+ * without the lock.
+ * <p>
  * <strong>Transactions.</strong> Start transactions inside the callback, so that they
  * commit before the lock is released. If a Spring transaction is already active, the
  * {@code LockOperations} bean behaves like {@code @DistributedLock}: it holds the lock

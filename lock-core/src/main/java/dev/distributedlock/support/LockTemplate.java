@@ -30,6 +30,8 @@ import dev.distributedlock.internal.call.CallContext;
 import dev.distributedlock.internal.call.LeaseGroup;
 import dev.distributedlock.internal.call.LockLosses;
 import dev.distributedlock.internal.call.LockSequence;
+import dev.distributedlock.internal.call.Publishers;
+import dev.distributedlock.internal.call.ReturnedStage;
 import dev.distributedlock.internal.hook.LockTransactions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -104,10 +106,13 @@ public final class LockTemplate implements LockOperations {
 		return join(sequence.acquire());
 	}
 
+	// The result is that of the body, or a future that stands for it.
+	@SuppressWarnings({ "unchecked", "NullAway" })
 	private <T extends @Nullable Object, X extends Throwable> T runUnder(LockLease lease, Body<T, X> body) throws X {
 		LeaseGroup granted = checked(lease);
 		try (LeaseGroup held = join(granted)) {
-			return body.run(lease);
+			return (T) ReturnedStage.resultOf(held, body.run(lease),
+					(result) -> Publishers.refuse(result, lease.name()));
 		}
 		catch (DistributedLockException ex) {
 			throw LockLosses.outOfBody(ex);

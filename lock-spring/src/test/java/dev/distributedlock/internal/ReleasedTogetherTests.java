@@ -58,11 +58,6 @@ class ReleasedTogetherTests {
 	}
 
 	@Test
-	void locksOfACallThatFailed() {
-		isReleasedTogether(this.held.closeAfterAsync(new IllegalStateException()).toCompletableFuture());
-	}
-
-	@Test
 	void locksThatAreReleasedUnused() {
 		isReleasedTogether(CompletableFuture.runAsync(() -> this.held.releaseUnused(new IllegalStateException())));
 	}

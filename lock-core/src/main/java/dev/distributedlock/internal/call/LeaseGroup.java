@@ -43,6 +43,9 @@ public final class LeaseGroup implements LockLeases {
 
 	private final LockTransactions.Release release;
 
+	/** Only the thread of a blocking call uses this. */
+	private boolean handedOver;
+
 	/**
 	 * Creates a group.
 	 * @param leases the leases, to which the caller may add until it hands over the group
@@ -98,6 +101,18 @@ public final class LeaseGroup implements LockLeases {
 		return (release != this.release) ? new LeaseGroup(this.leases, release) : this;
 	}
 
+	/**
+	 * Detaches the leases from the current thread, because their work continues
+	 * elsewhere. {@link #close()} then has no effect.
+	 * @return the same leases, which that work must close
+	 */
+	LeaseGroup handOver() {
+		LeaseGroup kept = new LeaseGroup(this.leases, this.release);
+		innermostFirst().forEach(LockLease::detach);
+		this.handedOver = true;
+		return kept;
+	}
+
 	/** Gives each lease without renewal its full length, once all locks are held. */
 	CompletionStage<Void> restartFixedLeasesAsync() {
 		return CompletableFuture.allOf(this.leases.stream()
@@ -137,6 +152,9 @@ public final class LeaseGroup implements LockLeases {
 
 	@Override
 	public void close() {
+		if (this.handedOver) {
+			return;
+		}
 		if (this.leases.size() == 1) {
 			this.release.release(this.leases.get(0));
 			return;
@@ -147,16 +165,6 @@ public final class LeaseGroup implements LockLeases {
 	@Override
 	public CompletionStage<Void> closeAsync() {
 		return end(/* used= */ true);
-	}
-
-	/**
-	 * Releases all leases after the work under them has failed, without blocking a
-	 * thread.
-	 * @param failure the failure, to which further failures are added as suppressed
-	 * @return a stage that completes when all are released, never exceptionally
-	 */
-	public CompletionStage<Void> closeAfterAsync(Throwable failure) {
-		return addingTo(failure, closeAsync());
 	}
 
 	/**

@@ -30,6 +30,9 @@ import dev.distributedlock.LockRequest
  * The lock belongs to the thread, so [body] cannot suspend. Suspending code uses the function of the same name on
  * [LockRegistry][dev.distributedlock.LockRegistry].
  *
+ * If [body] returns an unfinished `CompletionStage`, the lock is held until that completes.
+ *
+ * @throws IllegalStateException if [body] returns a cold `Flow` or a publisher, whose work would run without the lock
  * @throws LockLostException if the lock was lost while [body] ran
  * @throws dev.distributedlock.DistributedLockException as [LockOperations.execute]
  */

@@ -24,6 +24,8 @@ import dev.distributedlock.internal.call.CallWork
 import dev.distributedlock.internal.call.DelayedCancellation
 import dev.distributedlock.internal.call.LeaseHooks
 import dev.distributedlock.internal.call.LockLosses
+import dev.distributedlock.internal.call.Publishers
+import dev.distributedlock.internal.call.ReturnedStage
 import dev.distributedlock.internal.reactive.CoroutineLeases
 import kotlinx.coroutines.CancellationException
 import kotlinx.coroutines.Job
@@ -60,8 +62,10 @@ import kotlin.coroutines.CoroutineContext
  * suspending functions of beans that it has called, and their commits. An exception thrown by [body] is rethrown; if the
  * lock was lost as well, the [LockLostException] is added as a suppressed exception.
  *
- * Transactions must begin in [body], so that they end before the lock is released.
+ * Transactions must begin in [body], so that they end before the lock is released. If [body] returns an unfinished
+ * [CompletionStage], the lock is held until that completes.
  *
+ * @throws IllegalStateException if [body] returns a cold `Flow` or a publisher, whose work would run without the lock
  * @throws LockLostException if the lock was lost before [body] began or while it ran
  * @throws dev.distributedlock.DistributedLockException as [LockRegistry.acquireAsync]
  */
@@ -70,9 +74,11 @@ public suspend fun <T> LockRegistry.withLock(request: LockRequest, body: suspend
 	val lease = acquireOrRelease(request, caller)
 	var work: CallWork? = null
 	var began = false
+	var stage: ReturnedStage? = null
 	suspend fun end() {
 		val release = { if (began) lease.closeAsync() else LeaseHooks.of(lease).releaseUnusedAsync() }
-		(work?.end(release) ?: release()).awaitInAnyCase()
+		val endWork = { work?.end(release) ?: release() }
+		stage?.thenRelease(endWork) ?: endWork().awaitInAnyCase()
 	}
 	val result = try {
 		// The coroutine may have been resumed late.
@@ -88,7 +94,10 @@ public suspend fun <T> LockRegistry.withLock(request: LockRequest, body: suspend
 		begun.abandonIf { !caller.isActive }
 		withDelayedCancellation(begun) {
 			began = true
-			body(lease)
+			body(lease).also { returned ->
+				Publishers.refuse(returned, lease.name())
+				stage = ReturnedStage.of(returned) { value -> Publishers.refuse(value, lease.name()) }
+			}
 		}
 	} catch (failure: Throwable) {
 		if (failure is CancellationException) {
@@ -102,7 +111,8 @@ public suspend fun <T> LockRegistry.withLock(request: LockRequest, body: suspend
 		throw if (began) LockLosses.outOfBody(failure) else failure
 	}
 	end()
-	return result
+	@Suppress("UNCHECKED_CAST")
+	return (stage?.forCaller() ?: result) as T
 }
 
 /** Runs [body] as the work of a call, and does not return before it has ended. */

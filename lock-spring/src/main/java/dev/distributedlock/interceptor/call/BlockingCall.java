@@ -26,6 +26,7 @@ import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.internal.NestedFailure;
 import dev.distributedlock.internal.call.LeaseGroup;
 import dev.distributedlock.internal.call.LockLosses;
+import dev.distributedlock.internal.call.ReturnedStage;
 import dev.distributedlock.internal.hook.LockTransactions;
 import dev.distributedlock.support.LockTemplate;
 import org.aopalliance.intercept.MethodInvocation;
@@ -33,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A call that ends when its method returns. The calling thread waits for the locks, runs
- * the method and releases the locks.
+ * the method and releases the locks, unless the result turns out to be a
+ * {@link ReturnedStage}.
  */
 final class BlockingCall {
 
@@ -57,7 +59,7 @@ final class BlockingCall {
 		// exception if the lock was lost.
 		try (held) {
 			try {
-				return operation.results().check(invocation.proceed());
+				return ReturnedStage.resultOf(held, invocation.proceed(), operation.results()::check);
 			}
 			catch (Exception ex) {
 				DistributedLockException lock = LockLosses.unwrap(ex);

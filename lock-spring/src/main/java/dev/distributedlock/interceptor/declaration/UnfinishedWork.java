@@ -38,6 +38,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 import dev.distributedlock.interceptor.TypeHierarchy;
+import dev.distributedlock.internal.call.Publishers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,11 +56,6 @@ import org.springframework.util.ReflectionUtils;
 public final class UnfinishedWork {
 
 	private static final Logger logger = LoggerFactory.getLogger(UnfinishedWork.class);
-
-	/** Types that do nothing until they are subscribed to. */
-	private static final Set<String> PUBLISHERS = Set.of("java.util.concurrent.Flow$Publisher",
-			"org.reactivestreams.Publisher", "io.smallrye.mutiny.Uni", "io.smallrye.mutiny.Multi",
-			"kotlinx.coroutines.flow.Flow");
 
 	/**
 	 * Types that compute, read or receive something when they are used. Listed by name,
@@ -121,7 +117,7 @@ public final class UnfinishedWork {
 	}
 
 	private static boolean isPublisher(Class<?> type) {
-		return isOneOf(type, PUBLISHERS)
+		return Publishers.includes(type)
 				|| (!isLazy(type) && ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null);
 	}
 

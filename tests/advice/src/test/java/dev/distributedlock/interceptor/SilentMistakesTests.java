@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -170,7 +171,7 @@ class SilentMistakesTests {
 		Supplier<InputStream> open = () -> new BufferedInputStream(bytes.get());
 		return Stream.of(result("Mono", mono).failsAtCall("Mono", "without the lock", "return type"),
 				result("Stream", () -> Stream.of(1).map((x) -> MistakenBeans.work())).warns("stream"),
-				result("future", CompletableFuture::new).warns("CompletableFuture"),
+				result("future", () -> new FutureTask<>(MistakenBeans::work)).warns("FutureTask"),
 				result("lambda", () -> (Runnable) MistakenBeans::work).warns("Lambda"),
 				result("Iterator", () -> List.of(1).iterator()).warns("without the lock"),
 				result("InputStream", open).warns("BufferedInputStream"),

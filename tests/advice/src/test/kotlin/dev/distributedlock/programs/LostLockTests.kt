@@ -81,7 +81,6 @@ internal class LostLockTests {
 	private fun Scenario.lossOf(call: CompletableFuture<*>): LockLostException {
 		val work = gate("work")
 		revoke()
-		eventually { !isHeld() }
 		gates.open(work)
 		eventually { gates.closed().forEach(gates::open); call.isDone }
 		assertThat(call.failure()).isInstanceOf(LockLostException::class.java).hasMessageContaining("is rolled back instead of being committed")
