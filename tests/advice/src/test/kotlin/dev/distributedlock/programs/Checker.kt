@@ -178,13 +178,21 @@ internal class Checker(private val prefix: String, private val time: Ticker) {
 
 	/** Reads a balance, and returns what stores the new one. */
 	@Synchronized
-	fun read(call: Call, key: Int, gates: Gates): () -> Update {
-		val version = stored.getValue(key).size
+	fun read(call: Call, deposit: Deposit, gates: Gates): () -> Update {
+		val version = stored.getValue(deposit.key).size
 		return {
 			val afterLoss = hasLost(call)
-			Update("of ${call.caller} ${call.label}", gates) { ofThread -> store(call, key, version, afterLoss && ofThread) }
+			Update("of ${call.caller} ${call.label}", gates) { ofThread ->
+				if (!deposit.sent || !mayHaveBeenCanceled(call)) {
+					store(call, deposit.key, version, afterLoss && (ofThread || deposit.checked))
+				}
+			}
 		}
 	}
+
+	/** A coroutine is canceled just under five seconds after its caller has left. */
+	@Synchronized
+	private fun mayHaveBeenCanceled(call: Call) = time.nanos() - requestedAt.getValue(call) > 4 * ManualTime.SECOND
 
 	@Synchronized
 	private fun store(call: Call, key: Int, version: Int, mustRollBack: Boolean) {

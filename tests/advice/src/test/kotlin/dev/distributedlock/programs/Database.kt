@@ -60,6 +60,9 @@ internal class Database {
 		}
 		.switchIfEmpty(Mono.fromCallable { update.store(false) })
 
+	/** Sends a statement outside a transaction, which takes effect even if its subscriber has canceled. */
+	fun send(update: Update): Mono<Unit> = Mono.fromFuture(update.gates.add("autocommit ${update.label}").thenApply { update.store(false) }, true)
+
 	private class Connection : ResourceHolderSupport() {
 		val updates = CopyOnWriteArrayList<Update>()
 

@@ -81,7 +81,10 @@ internal class Generator(seed: Long) {
 
 	private fun deposit(place: Place): Step? = place.call
 		?.let { call -> call.keys.filter { call.holderOf(it).mode.holders == 1 && place.protectsCommit(call.holderOf(it)) }.randomOrNull(random) }
-		?.let { Deposit(it, slow = place.transaction?.known == true && random.nextInt(3) == 0) }
+		?.let {
+			val known = place.transaction?.known == true
+			Deposit(it, slow = known && random.nextInt(3) == 0, checked = known, sent = place.outlivesItsCaller())
+		}
 
 	private fun callee(place: Place, propagation: Propagation): Step = holding(place) {
 		// The call of a publisher is not known after it has switched threads.
@@ -94,7 +97,7 @@ internal class Generator(seed: Long) {
 			return null
 		}
 		val leaf = place.copy(leaf = true)
-		return (if (random.nextBoolean()) call(leaf) else callee(leaf, Propagation.values().random(random)))?.let(::Timeout)
+		return (if (random.nextBoolean()) call(leaf) else callee(leaf.copy(inTimeout = true), Propagation.values().random(random)))?.let(::Timeout)
 	}
 
 	private fun parallel(place: Place): Step? {
@@ -161,6 +164,7 @@ internal class Generator(seed: Long) {
 	 * @property shared the keys of enclosing calls that a call at this place shares
 	 * @property transaction the transaction that the code at this place runs in
 	 * @property inTransaction whether any enclosing code has a transaction
+	 * @property inTimeout whether the innermost call itself may cancel the code at this place
 	 */
 	private data class Place(
 		val code: Code,
@@ -170,6 +174,7 @@ internal class Generator(seed: Long) {
 		val inTransaction: Boolean = false,
 		val inThreadTransaction: Boolean = false,
 		val mayBeginTransaction: Boolean = true,
+		val inTimeout: Boolean = false,
 		val leaf: Boolean = false,
 		val depth: Int = 0,
 	) {
@@ -184,6 +189,8 @@ internal class Generator(seed: Long) {
 		/** After a cancellation, Spring completes two reactive transactions at once, and releases what both keep. */
 		fun protectsCommit(holder: Call) =
 			transaction == null || transaction.ofThread || !transaction.suspends || holder in transaction.begunBy?.chain.orEmpty()
+
+		fun outlivesItsCaller() = !inTransaction && !inTimeout && call?.style in setOf(Style.MONO, Style.SUSPENDING, Style.WITH_LOCK)
 
 		fun keeps(style: Style) = transaction?.ofThread == (style.code == Code.BLOCKING)
 
@@ -203,6 +210,7 @@ internal class Generator(seed: Long) {
 				transaction = transaction.takeIf { continues },
 				inThreadTransaction = confined || (inThreadTransaction && continues),
 				mayBeginTransaction = mayBeginTransaction && !confined,
+				inTimeout = false,
 				leaf = leaf || confined,
 			)
 		}

@@ -82,7 +82,7 @@ internal class Interpreter(
 	fun blocking(steps: List<Step>, at: Call?) {
 		for (step in steps) {
 			when (step) {
-				is Deposit -> checker.read(at!!, step.key, gates).let { gates.block(label(at)); database.write(it()) }
+				is Deposit -> checker.read(at!!, step, gates).let { gates.block(label(at)); database.write(it()) }
 				is Callee -> application.unlocked(step.propagation).method(emptyList()) { blocking(step.steps, at) }
 				is Parallel -> parallelFutures(step)
 				is Call -> callBlocking(step)
@@ -113,7 +113,7 @@ internal class Interpreter(
 	/** Returns the future of the proxy, so that a cancellation reaches it. */
 	private fun future(call: Call): CompletableFuture<Unit> {
 		checker.request(call)
-		val result = bean(call).future(keys(call)) {
+		val result = lockedFuture(call) {
 			checker.enter(call, LockContext.leases())
 			val own = call.keys.map { key -> LockContext.leases().first { it.key() == checker.lockKey(key) } }
 			CompletableFuture.supplyAsync({
@@ -130,11 +130,20 @@ internal class Interpreter(
 		return result
 	}
 
+	/** The three ways to lock a future must behave alike. */
+	private fun lockedFuture(call: Call, body: () -> CompletableFuture<Unit>): CompletableFuture<Unit> = runCatching {
+		when (call.number % 3) {
+			0 -> bean(call).future(keys(call), body)
+			1 -> bean(call).generic(keys(call), body)
+			else -> requests(call).foldRight(body) { request, inner -> { application.operations.execute(request) { inner() } } }()
+		}
+	}.getOrElse { CompletableFuture.failedFuture(it) }
+
 	fun reactive(steps: List<Step>, at: Call?): Mono<Unit> = Flux.concat(steps.map { reactive(it, at) }).then(Mono.just(Unit))
 
 	private fun reactive(step: Step, at: Call?): Mono<Unit> = when (step) {
-		is Deposit -> Mono.fromCallable { checker.read(at!!, step.key, gates) }
-			.flatMap { update -> gates.mono(label(at)).flatMap { database.write(update(), step.slow) } }
+		is Deposit -> Mono.fromCallable { checker.read(at!!, step, gates) }
+			.flatMap { update -> gates.mono(label(at)).flatMap { if (step.sent) database.send(update()) else database.write(update(), step.slow) } }
 		is Callee -> application.unlocked(step.propagation).mono(emptyList(), reactive(step.steps, at))
 		is Parallel -> Flux.merge(step.calls.map { reactive(it, at).materialize() }).collectList()
 			.flatMap { signals -> signals.firstNotNullOfOrNull { it.throwable }?.let { Mono.error(it) } ?: Mono.just(Unit) }

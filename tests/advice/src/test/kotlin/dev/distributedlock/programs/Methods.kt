@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture
 interface Methods {
 	fun method(keys: List<String>, body: () -> Unit)
 	fun future(keys: List<String>, body: () -> CompletableFuture<Unit>): CompletableFuture<Unit>
+	fun <T> generic(keys: List<String>, body: () -> T): T
 	fun mono(keys: List<String>, body: Mono<Unit>): Mono<Unit>
 	fun flux(keys: List<String>, body: Flux<Boolean>): Flux<Boolean>
 	suspend fun suspending(keys: List<String>, body: suspend () -> Unit)
@@ -52,6 +53,7 @@ annotation class ThrottledPermitsLock
 interface Exclusive : Methods {
 	@ExclusiveLock override fun method(keys: List<String>, body: () -> Unit)
 	@ExclusiveLock override fun future(keys: List<String>, body: () -> CompletableFuture<Unit>): CompletableFuture<Unit>
+	@ExclusiveLock override fun <T> generic(keys: List<String>, body: () -> T): T
 	@ExclusiveLock override fun mono(keys: List<String>, body: Mono<Unit>): Mono<Unit>
 	@ExclusiveLock override fun flux(keys: List<String>, body: Flux<Boolean>): Flux<Boolean>
 	@ExclusiveLock override suspend fun suspending(keys: List<String>, body: suspend () -> Unit)
@@ -61,6 +63,7 @@ interface Exclusive : Methods {
 interface Throttled : Methods {
 	@ThrottledLock override fun method(keys: List<String>, body: () -> Unit)
 	@ThrottledLock override fun future(keys: List<String>, body: () -> CompletableFuture<Unit>): CompletableFuture<Unit>
+	@ThrottledLock override fun <T> generic(keys: List<String>, body: () -> T): T
 	@ThrottledLock override fun mono(keys: List<String>, body: Mono<Unit>): Mono<Unit>
 	@ThrottledLock override fun flux(keys: List<String>, body: Flux<Boolean>): Flux<Boolean>
 	@ThrottledLock override suspend fun suspending(keys: List<String>, body: suspend () -> Unit)
@@ -70,6 +73,7 @@ interface Throttled : Methods {
 interface Shared : Methods {
 	@SharedLock override fun method(keys: List<String>, body: () -> Unit)
 	@SharedLock override fun future(keys: List<String>, body: () -> CompletableFuture<Unit>): CompletableFuture<Unit>
+	@SharedLock override fun <T> generic(keys: List<String>, body: () -> T): T
 	@SharedLock override fun mono(keys: List<String>, body: Mono<Unit>): Mono<Unit>
 	@SharedLock override fun flux(keys: List<String>, body: Flux<Boolean>): Flux<Boolean>
 	@SharedLock override suspend fun suspending(keys: List<String>, body: suspend () -> Unit)
@@ -79,6 +83,7 @@ interface Shared : Methods {
 interface Permits : Methods {
 	@PermitsLock override fun method(keys: List<String>, body: () -> Unit)
 	@PermitsLock override fun future(keys: List<String>, body: () -> CompletableFuture<Unit>): CompletableFuture<Unit>
+	@PermitsLock override fun <T> generic(keys: List<String>, body: () -> T): T
 	@PermitsLock override fun mono(keys: List<String>, body: Mono<Unit>): Mono<Unit>
 	@PermitsLock override fun flux(keys: List<String>, body: Flux<Boolean>): Flux<Boolean>
 	@PermitsLock override suspend fun suspending(keys: List<String>, body: suspend () -> Unit)
@@ -88,6 +93,7 @@ interface Permits : Methods {
 interface ThrottledPermits : Methods {
 	@ThrottledPermitsLock override fun method(keys: List<String>, body: () -> Unit)
 	@ThrottledPermitsLock override fun future(keys: List<String>, body: () -> CompletableFuture<Unit>): CompletableFuture<Unit>
+	@ThrottledPermitsLock override fun <T> generic(keys: List<String>, body: () -> T): T
 	@ThrottledPermitsLock override fun mono(keys: List<String>, body: Mono<Unit>): Mono<Unit>
 	@ThrottledPermitsLock override fun flux(keys: List<String>, body: Flux<Boolean>): Flux<Boolean>
 	@ThrottledPermitsLock override suspend fun suspending(keys: List<String>, body: suspend () -> Unit)
@@ -97,6 +103,7 @@ interface ThrottledPermits : Methods {
 open class Plain : Methods {
 	override fun method(keys: List<String>, body: () -> Unit) = body()
 	override fun future(keys: List<String>, body: () -> CompletableFuture<Unit>) = body()
+	override fun <T> generic(keys: List<String>, body: () -> T) = body()
 	override fun mono(keys: List<String>, body: Mono<Unit>) = body
 	override fun flux(keys: List<String>, body: Flux<Boolean>) = body
 	@Intercepted
@@ -108,6 +115,7 @@ open class Joining : Methods {
 	@Transactional("threadManager")
 	override fun method(keys: List<String>, body: () -> Unit) = body()
 	override fun future(keys: List<String>, body: () -> CompletableFuture<Unit>) = body()
+	override fun <T> generic(keys: List<String>, body: () -> T) = body()
 	@Transactional("reactiveManager")
 	override fun mono(keys: List<String>, body: Mono<Unit>) = body
 	@Transactional("reactiveManager")
@@ -122,6 +130,7 @@ open class Suspending : Methods {
 	@Transactional("threadManager", propagation = REQUIRES_NEW)
 	override fun method(keys: List<String>, body: () -> Unit) = body()
 	override fun future(keys: List<String>, body: () -> CompletableFuture<Unit>) = body()
+	override fun <T> generic(keys: List<String>, body: () -> T) = body()
 	@Transactional("reactiveManager", propagation = REQUIRES_NEW)
 	override fun mono(keys: List<String>, body: Mono<Unit>) = body
 	@Transactional("reactiveManager", propagation = REQUIRES_NEW)

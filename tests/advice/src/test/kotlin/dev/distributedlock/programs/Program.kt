@@ -64,9 +64,14 @@ internal data class Pause(val blocks: Boolean = false) : Step {
 	override fun toString() = if (blocks) "block" else "pause"
 }
 
-/** Reads a balance, pauses and writes it. A slow one also has an asynchronous callback before its commit. */
-internal data class Deposit(val key: Int, val slow: Boolean = false) : Step {
-	override fun toString() = (if (slow) "slow " else "") + "deposit $key"
+/**
+ * Reads a balance, pauses and writes it.
+ * @property slow whether it has an asynchronous callback before its commit
+ * @property checked whether its reactive transaction must be rolled back after a loss
+ * @property sent whether it is a statement without a transaction, which a cancellation does not stop
+ */
+internal data class Deposit(val key: Int, val slow: Boolean, val checked: Boolean, val sent: Boolean) : Step {
+	override fun toString() = (if (slow) "slow " else if (sent) "sent " else "") + "deposit $key"
 }
 
 /** Takes a `Mutex` that all coroutines share, so that they resume each other. */
