@@ -125,6 +125,9 @@ enum Difference {
 	 */
 	HELD_UNTIL_COMMIT(LockBusyException.class, "not acquired within 5s"),
 
+	/** The plain aspect releases the lock while the work of a future continues. */
+	HELD_UNTIL_COMPLETION(LockBusyException.class, "not acquired within 5s"),
+
 	/** The plain aspect releases the lock before a stream has begun its work. */
 	HELD_WHILE_EMITTING(LockDeadlockException.class, "is held by the Flux or Flow"),
 

@@ -62,6 +62,16 @@ class UnfinishedResultTests extends Comparison {
 	}
 
 	@Test
+	void mailThatIsItselfTheResultKeepsTheLock() {
+		Orders orders = orders();
+		CompletableFuture<Void> mail = new CompletableFuture<>();
+		CompletableFuture<Void> sent = orders.locked(() -> mail);
+		assertOnlyLibraryFails(Difference.HELD_UNTIL_COMPLETION, () -> orders.locked(() -> "next"));
+		mail.complete(null);
+		assertThat(sent).succeedsWithin(Waits.PATIENCE);
+	}
+
+	@Test
 	void downloadOfAFinishedFileCausesOneWarning(@TempDir Path directory) throws IOException {
 		expectWarning(Difference.UNFINISHED_RESULT);
 		Path file = Files.writeString(directory.resolve("invoice.txt"), "invoice");
