@@ -260,6 +260,7 @@ internal class CoroutineLocksTests {
 		}
 		entered.await()
 		holder.cancel()
+		world.advance(Duration.ofSeconds(5))
 		delay(5)
 		world.assertThat().isHeld("orders", 42)
 		cleanup.complete(Unit)

@@ -19,6 +19,7 @@ import dev.distributedlock.LockLease
 import dev.distributedlock.LockMonitor
 import dev.distributedlock.LockRegistry
 import dev.distributedlock.LockRequest
+import dev.distributedlock.Ticker
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.delay
 import kotlinx.coroutines.runBlocking
@@ -35,6 +36,16 @@ internal fun with(test: suspend CoroutineScope.(CoroutinePayments, ApplicationCo
 			context.startupFailure?.let { throw AssertionError("Context did not start", it) }
 			runBlocking { test(context.getBean(CoroutinePayments::class.java), context) }
 		}
+}
+
+/** For tests that wait for the delayed cancellation of a function. */
+internal fun withFastTime(test: suspend CoroutineScope.(CoroutinePayments, ApplicationContext) -> Unit) {
+	LockedBeans.engine()
+		.withPropertyValues("distributed-lock.defaults.lease-time=1h", "distributed-lock.defaults.wait-time=1h",
+			"distributed-lock.command-timeout=5m")
+		.withBean(Ticker::class.java, { FastTime() })
+		.withBean(CoroutinePayments::class.java)
+		.run { context -> runBlocking { test(context.getBean(CoroutinePayments::class.java), context) } }
 }
 
 internal fun monitor(context: ApplicationContext): LockMonitor = context.getBean(LockMonitor::class.java)

@@ -152,7 +152,7 @@ internal class CoroutineHolderTests {
 		CoroutineScope(Dispatchers.Unconfined).async(start = CoroutineStart.UNDISPATCHED) { signal.await(); runCatching { call() } }
 
 	@Test
-	fun backgroundCoroutineDoesNotKeepTheLock() = with { payments, context ->
+	fun backgroundCoroutineDoesNotKeepTheLock() = withFastTime { payments, context ->
 		val background = Job()
 		val begin: suspend () -> Unit = {
 			val running = CompletableDeferred<Unit>()

@@ -154,7 +154,7 @@ internal class SuspendingCallTests {
 	}
 
 	@Test
-	fun cancellationReleases() = with { payments, context ->
+	fun cancellationReleases() = withFastTime { payments, context ->
 		val call = launch { payments.pay(Order("1")) { awaitCancellation() } }
 		until("the grant") { held(context) == 1 }
 		call.cancelAndJoin()
@@ -162,7 +162,7 @@ internal class SuspendingCallTests {
 	}
 
 	@Test
-	fun canceledWorkKeepsItsLockUntilItHasEnded() = with { payments, context ->
+	fun canceledWorkKeepsItsLockUntilItHasEnded() = withFastTime { payments, context ->
 		val started = CompletableDeferred<Unit>()
 		val cleanUp = CompletableDeferred<Unit>()
 		val call = launch(Dispatchers.Default) {
@@ -210,7 +210,7 @@ internal class SuspendingCallTests {
 	}
 
 	@Test
-	fun noLockLeaksWhenCancellationRacesWithGrant() = with { payments, context ->
+	fun noLockLeaksWhenCancellationRacesWithGrant() = withFastTime { payments, context ->
 		for (i in 0 until 300) {
 			val call = launch(Dispatchers.Default) { payments.pay(Order("1")) { awaitCancellation() } }
 			repeat(i * 20) { Thread.onSpinWait() }
