@@ -43,6 +43,17 @@ public final class LossCheck {
 	}
 
 	/**
+	 * Checks all leases under which a transaction runs, and records its commit.
+	 * @throws LockLostException if a lease was lost; the manager then rolls back
+	 */
+	void beforeCommit(Collection<LockLease> leases, String transaction, boolean readOnly) {
+		check(leases, leases, transaction);
+		if (!readOnly) {
+			committed(leases);
+		}
+	}
+
+	/**
 	 * Checks leases before a commit.
 	 * @param leases the leases
 	 * @param around all leases under which the transaction runs

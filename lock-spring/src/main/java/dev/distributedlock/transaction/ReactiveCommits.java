@@ -44,7 +44,7 @@ import org.springframework.transaction.TransactionExecutionListener;
  *
  * After a publisher has switched threads, it does not. Such a transaction may belong to any call
  * that was running when it began, so each of these waits for its commit if it is canceled, times
- * out, or fails while WatchedContext shows an active transaction. Any other failure must not wait,
+ * out, or fails while PublisherTransactions has an active transaction. Any other failure must not wait,
  * because Spring reports the end of a commit only after the callbacks of that other request. None
  * waits for it before its commit: it may belong to a caller that is waiting for the lock.
  */
@@ -83,21 +83,9 @@ final class ReactiveCommits implements TransactionExecutionListener {
 		if (known != null) {
 			// A savepoint commits nothing, and its transaction is checked later.
 			if (!transaction.isNested()) {
-				check(known, transaction);
+				this.losses.beforeCommit(known.leases, transaction.getTransactionName(), transaction.isReadOnly());
 			}
 			known.committing = true;
-		}
-	}
-
-	/** Throws an exception if a lock was lost. The manager then rolls back. */
-	private void check(Running known, TransactionExecution transaction) {
-		// A caller that is told that nothing was committed may repeat the call.
-		if (known.work != null && known.work.mayHaveUnownedTransactions()) {
-			this.losses.committed(known.leases);
-		}
-		this.losses.check(known.leases, known.leases, transaction.getTransactionName());
-		if (!transaction.isReadOnly()) {
-			this.losses.committed(known.leases);
 		}
 	}
 

@@ -96,7 +96,9 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 
 	@Override
 	public Context watch(Context context, CallWork work) {
-		return WatchedContext.of(context, work);
+		PublisherTransactions transactions = new PublisherTransactions(work.leases(), this.losses);
+		work.inTransactionIf(transactions::isAnyActive);
+		return new WatchedContext(context, transactions);
 	}
 
 	@Override

@@ -15,67 +15,53 @@
  */
 package dev.distributedlock.transaction;
 
-import java.util.Collections;
 import java.util.Map;
-import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.stream.Stream;
 
-import dev.distributedlock.internal.call.CallWork;
 import reactor.util.context.Context;
 
 import org.springframework.transaction.reactive.TransactionContext;
 
 /**
- * The Reactor context of a locked publisher, which notices the transactions that its work
- * begins on any thread: Spring puts each of them into the context.
+ * The Reactor context of a locked publisher, which reports the transactions of its work
+ * on any thread. Spring puts each of them into the context, and looks it up to commit it.
  */
-// It only makes a failed call wait for more commits. If the work replaces or copies its
-// context, the call still waits for them after a cancellation or a timeout.
+// This only adds to ReactiveCommits, which still applies if the work replaces or copies
+// its context.
 final class WatchedContext implements Context {
 
 	private final Context entries;
 
-	/** Weak, because a stream may begin any number of them. Guarded by itself. */
-	private final Set<TransactionContext> begun;
+	private final PublisherTransactions transactions;
 
-	private WatchedContext(Context entries, Set<TransactionContext> begun) {
+	WatchedContext(Context entries, PublisherTransactions transactions) {
 		this.entries = entries;
-		this.begun = begun;
-	}
-
-	static Context of(Context entries, CallWork work) {
-		WatchedContext watched = new WatchedContext(entries, Collections.newSetFromMap(new WeakHashMap<>(2)));
-		work.inTransactionIf(watched::isAnyActive);
-		return watched;
-	}
-
-	private boolean isAnyActive() {
-		synchronized (this.begun) {
-			return this.begun.stream().anyMatch(TransactionContext::isActualTransactionActive);
-		}
+		this.transactions = transactions;
 	}
 
 	@Override
 	public Context put(Object key, Object value) {
 		// A method that joins the transaction of its caller puts the same value again.
 		if (value instanceof TransactionContext transaction && !value.equals(this.entries.getOrDefault(key, null))) {
-			synchronized (this.begun) {
-				this.begun.add(transaction);
-			}
+			this.transactions.add(transaction);
 		}
-		return new WatchedContext(this.entries.put(key, value), this.begun);
+		return new WatchedContext(this.entries.put(key, value), this.transactions);
 	}
 
 	@Override
 	public Context delete(Object key) {
-		return new WatchedContext(this.entries.delete(key), this.begun);
+		return new WatchedContext(this.entries.delete(key), this.transactions);
 	}
 
 	@Override
 	@SuppressWarnings("TypeParameterUnusedInFormals")
 	public <T> T get(Object key) {
-		return this.entries.get(key);
+		T value = this.entries.get(key);
+		// Not in put(), because a transaction accepts no callback before it has begun.
+		if (value instanceof TransactionContext transaction) {
+			this.transactions.checkAtCommit(transaction);
+		}
+		return value;
 	}
 
 	@Override

@@ -38,7 +38,8 @@
  * A transaction that is about to commit
  *
  * CommitCheck                      rolls it back if a lock of its thread was lost (CommitCheckRegistration)
- * ReactiveCommits                  the same for reactive ones; keeps the locks during a commit (WatchedContext)
+ * ReactiveCommits                  the same for reactive ones; keeps the locks during a commit
+ * PublisherTransactions            the same after a publisher has switched threads (WatchedContext)
  * LossCheck                        rejects the commit
  *
  * A transaction of a data source

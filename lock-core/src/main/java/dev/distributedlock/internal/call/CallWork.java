@@ -85,9 +85,6 @@ public final class CallWork {
 
 	private final long earlierUnowned = UNOWNED_COUNT.get();
 
-	/** The same for the outermost enclosing call. */
-	private final long unownedBeforeLeases;
-
 	private volatile long lastUnowned;
 
 	private volatile @Nullable BooleanSupplier unconfinedLoop;
@@ -117,7 +114,6 @@ public final class CallWork {
 		all.addAll(around);
 		this.own = own;
 		this.leases = List.copyOf(all);
-		this.unownedBeforeLeases = (enclosing != null) ? enclosing.unownedBeforeLeases : this.earlierUnowned;
 		this.unconfinedLoop = (enclosing != null) ? enclosing.unconfinedLoop : null;
 		this.ofEnclosing = (enclosing != null) ? enclosing.begin(() -> this.abandoned.getAsBoolean()) : null;
 	}
@@ -171,15 +167,6 @@ public final class CallWork {
 	public static Part beginTransaction(@Nullable CallWork owner, Supplier<Duration> limit) {
 		return (owner != null) ? new Part(owner.parts, 0, limit)
 				: new Part(UNOWNED, UNOWNED_COUNT.incrementAndGet(), limit);
-	}
-
-	/**
-	 * Returns whether a transaction whose call is not known may have run under the
-	 * leases.
-	 * @return {@code true} if any has begun since the first of them was acquired
-	 */
-	public boolean mayHaveUnownedTransactions() {
-		return UNOWNED_COUNT.get() > this.unownedBeforeLeases;
 	}
 
 	/** Records that the caller has stopped waiting, although the work continues. */

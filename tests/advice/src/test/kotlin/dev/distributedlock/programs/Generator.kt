@@ -83,7 +83,7 @@ internal class Generator(seed: Long) {
 		?.let { call -> call.keys.filter { call.holderOf(it).mode.holders == 1 && place.protectsCommit(call.holderOf(it)) }.randomOrNull(random) }
 		?.let {
 			val known = place.transaction?.known == true
-			Deposit(it, slow = known && random.nextInt(3) == 0, checked = known, sent = place.outlivesItsCaller())
+			Deposit(it, slow = known && random.nextInt(3) == 0, checked = known || place.transaction?.watched == true, sent = place.outlivesItsCaller())
 		}
 
 	private fun callee(place: Place, propagation: Propagation): Step = holding(place) {
@@ -149,12 +149,14 @@ internal class Generator(seed: Long) {
 	/**
 	 * A transaction, with the modes of the keys that it keeps.
 	 * @property known whether the library knows which call has begun it
+	 * @property watched whether it begins in the Reactor context of a locked publisher, which no coroutine has copied
 	 * @property suspends whether it has suspended another one
 	 */
 	private class Transaction(
 		val ofThread: Boolean,
 		val begunBy: Call?,
 		val known: Boolean,
+		val watched: Boolean,
 		val suspends: Boolean,
 		val kept: MutableMap<Int, Mode>,
 	)
@@ -220,7 +222,8 @@ internal class Generator(seed: Long) {
 				return this
 			}
 			val ofThread = code == Code.BLOCKING
-			val begun = Transaction(ofThread, call, known && !ofThread, transaction != null, transaction?.kept.orEmpty().toMutableMap())
+			val watched = code == Code.REACTIVE && call != null && (transaction == null || (transaction.watched && transaction.begunBy == call))
+			val begun = Transaction(ofThread, call, known && !ofThread, watched, transaction != null, transaction?.kept.orEmpty().toMutableMap())
 			return copy(transaction = begun, inTransaction = true, inThreadTransaction = ofThread)
 		}
 	}

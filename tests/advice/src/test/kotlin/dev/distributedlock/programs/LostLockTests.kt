@@ -22,6 +22,7 @@ import org.assertj.core.api.Assertions.assertThat
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.params.ParameterizedTest
 import org.junit.jupiter.params.provider.EnumSource
+import org.junit.jupiter.params.provider.ValueSource
 import reactor.core.publisher.Mono
 import java.util.concurrent.CompletableFuture
 import java.util.concurrent.CopyOnWriteArrayList
@@ -41,6 +42,17 @@ internal class LostLockTests {
 			Style.SUSPENDING -> mono { plain.suspending(key) { callee.suspending(key) { work.awaitSingleOrNull() } } }.toFuture()
 			else -> CompletableFuture.runAsync({ plain.method(key) { callee.mono(key, work).block() } }, Application.THREADS)
 		}
+		assertThat(lossOf(call).workMayHaveTakenEffect()).isFalse()
+		assertThat(stored).isEmpty()
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = [false, true])
+	fun transactionThatBeginsAfterAThreadSwitchIsRolledBack(beginsAfterTheLoss: Boolean) = scenario {
+		val rest = if (beginsAfterTheLoss) gates.mono("work").then(callee.mono(key, write("deposit")))
+		else callee.mono(key, write("deposit").then(gates.mono("work")))
+		val call = plain.mono(key, gates.mono("thread switch").then(rest)).toFuture()
+		gates.open(gate("thread switch"))
 		assertThat(lossOf(call).workMayHaveTakenEffect()).isFalse()
 		assertThat(stored).isEmpty()
 	}
