@@ -17,11 +17,12 @@ package dev.distributedlock.autoconfigure;
 
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.store.ConfiguredValues;
+import dev.distributedlock.autoconfigure.store.StoreStartupException;
 import dev.distributedlock.internal.Sha256;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.PriorityOrdered;
@@ -32,13 +33,14 @@ import org.springframework.core.env.Environment;
  * post-processor with priority, it is created before any bean that can have a lock
  * advice, even with lazy initialization.
  */
-final class FingerprintSecret implements BeanPostProcessor, PriorityOrdered {
+final class FingerprintSecret implements BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton {
 
 	private static final String PROPERTY = "distributed-lock.secret";
 
-	private static final Logger logger = LoggerFactory.getLogger(FingerprintSecret.class);
+	private final ObjectProvider<DistributedLockProperties> properties;
 
-	FingerprintSecret(Environment environment) {
+	FingerprintSecret(Environment environment, ObjectProvider<DistributedLockProperties> properties) {
+		this.properties = properties;
 		Binder.get(environment).bind(PROPERTY, String.class).ifBound(FingerprintSecret::use);
 	}
 
@@ -46,16 +48,25 @@ final class FingerprintSecret implements BeanPostProcessor, PriorityOrdered {
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
 		// Unlike the environment, these include the results of placeholder configurers
 		// and of the application's converters.
-		if (bean instanceof DistributedLockProperties properties) {
-			String secret = properties.secret();
-			use(secret);
+		if (bean instanceof DistributedLockProperties bound) {
+			String secret = bound.secret();
 			if (secret != null && ConfiguredValues.isPlaceholder(secret)) {
-				logger.warn(
-						"'{}' is a placeholder without a value, so anyone can guess the secret. Define the variable that it names",
-						PROPERTY);
+				throw new StoreStartupException("The property '" + PROPERTY
+						+ "' contains a placeholder without a value (the value is not shown), so anyone can guess the secret.",
+						"Define the variable that it names. If @Idempotent has stored results with the unresolved text, also list that text in 'distributed-lock.idempotency.other-secrets', with a backslash before its '$'.",
+						null);
 			}
+			use(secret);
 		}
 		return bean;
+	}
+
+	/**
+	 * With lazy initialization, invalid properties would otherwise fail the first call.
+	 */
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.properties.getIfAvailable();
 	}
 
 	@Override

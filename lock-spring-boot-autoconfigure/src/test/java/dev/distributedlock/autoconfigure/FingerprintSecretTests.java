@@ -34,7 +34,6 @@ import dev.distributedlock.internal.Sha256;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -46,8 +45,6 @@ import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.env.EnvironmentEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -136,13 +133,24 @@ class FingerprintSecretTests {
 			.run((context) -> assertThat(fingerprint()).isEqualTo("sha256/4dc66472"));
 	}
 
-	@Test
-	@ExtendWith(OutputCaptureExtension.class)
-	void onlyAPlaceholderWithoutAValueCausesAWarning(CapturedOutput output) {
-		mayComeFromAPlaceholderConfigurer();
-		assertThat(output).doesNotContain(PROPERTY);
-		this.application.withPropertyValues(PROPERTY + "=${UNDEFINED_SECRET}")
-			.run((context) -> assertThat(output).containsOnlyOnce("placeholder without a value"));
+	@ParameterizedTest
+	@ValueSource(
+			strings = { "${UNDEFINED_SECRET}", "shop-${UNDEFINED_SECRET}", "${first}${second}", "$(UNDEFINED_SECRET)" })
+	void placeholderWithoutAValueFailsAtStartupEvenIfBeansAreLazy(String secret) {
+		this.application.withPropertyValues(PROPERTY + "=" + secret, "distributed-lock.store=none")
+			.withInitializer(
+					(context) -> context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContainingAll(PROPERTY, "placeholder without a value")
+				.hasMessageNotContaining(secret));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "${UNDEFINED_SECRET:a default}", "k9$Lq{7}x", "k9${q}7xLm2", "k9${7xLm2" })
+	void valueThatResemblesAPlaceholderIsAccepted(String secret) {
+		this.application.withPropertyValues(PROPERTY + "=" + secret)
+			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	private static String fingerprint() {

@@ -17,6 +17,7 @@ package dev.distributedlock.autoconfigure.store;
 
 import java.time.Duration;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,13 @@ import org.springframework.boot.convert.DurationStyle;
  * Creates objects from configured values.
  */
 public final class ConfiguredValues {
+
+	/**
+	 * A placeholder of Spring or Kubernetes. Within other text, it needs a longer name,
+	 * which a random value does not contain by chance.
+	 */
+	private static final Pattern PLACEHOLDER = Pattern
+		.compile("^\\$\\{[\\w.-]+}$|\\$\\{[\\w./\\[\\]-]{4,}}|\\$\\([\\w.-]{4,}\\)");
 
 	private ConfiguredValues() {
 	}
@@ -68,13 +76,13 @@ public final class ConfiguredValues {
 	}
 
 	/**
-	 * Returns whether a value is an unresolved placeholder, which Spring Boot binds as it
-	 * is.
+	 * Returns whether a value contains an unresolved placeholder, which Spring Boot binds
+	 * as it is.
 	 * @param value the bound value
 	 * @return {@code true} for a value such as <code>${LOCK_SECRET}</code>
 	 */
 	public static boolean isPlaceholder(String value) {
-		return value.matches("\\$\\{[\\w.-]+}");
+		return PLACEHOLDER.matcher(value).find();
 	}
 
 }
