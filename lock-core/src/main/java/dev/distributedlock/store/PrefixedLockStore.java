@@ -25,6 +25,7 @@ import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.internal.Internal;
+import dev.distributedlock.internal.Padding;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,7 @@ public final class PrefixedLockStore extends DelegatingLockStore {
 		if (prefix.isBlank()) {
 			throw new IllegalArgumentException("The key prefix must not be blank");
 		}
+		Padding.reject("keyPrefix", prefix);
 		// No part of a key is empty, so no key without a prefix starts like this.
 		this.prefix = LockKey.parse(':' + LockKey.of(prefix).value());
 	}

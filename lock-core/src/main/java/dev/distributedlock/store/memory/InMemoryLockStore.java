@@ -32,6 +32,7 @@ import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.Ticker;
+import dev.distributedlock.internal.Padding;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.LockStore;
@@ -118,6 +119,7 @@ public final class InMemoryLockStore implements LockStore {
 	/** Returns this store, because no other application can use it. */
 	@Override
 	public LockStore withKeyPrefix(String keyPrefix) {
+		Padding.reject("keyPrefix", keyPrefix);
 		return this;
 	}
 

@@ -21,6 +21,7 @@ import java.util.Set;
 
 import dev.distributedlock.InvalidLockKeyException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.internal.Padding;
 import dev.distributedlock.leader.LeaderElection;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -74,9 +75,10 @@ final class LeaderElectionRegistrar implements ImportBeanDefinitionRegistrar {
 	private String checked(String name) {
 		try {
 			LockKey.of(name);
+			Padding.reject("name", name);
 			return name;
 		}
-		catch (InvalidLockKeyException ex) {
+		catch (InvalidLockKeyException | IllegalArgumentException ex) {
 			throw new InvalidConfigurationPropertyValueException(PROPERTY, this.names,
 					"'" + name + "' is not a valid election name: " + ex.getMessage());
 		}

@@ -83,8 +83,10 @@ final class DeclaredLockParser {
 	private LockKeys keys(@Nullable String name, DistributedLock lock, DeclarationSite declaration) {
 		LockKey namespace = (name != null) ? LockKey.of(name) : null;
 		if (!lock.key().isEmpty()) {
-			return LockKeyExpression.parse(this.text.resolve("key", lock.key(), declaration), namespace, this.beans,
-					declaration);
+			LockKeys keys = LockKeyExpression.parse(this.text.resolve("key", lock.key(), declaration), namespace,
+					this.beans, declaration);
+			this.text.rejectPaddedPlaceholders("key", lock.key(), keys.pattern(), declaration);
+			return keys;
 		}
 		return LockKeys.constant((namespace != null) ? namespace : LockKey.of(identity(declaration.method())));
 	}

@@ -18,6 +18,7 @@ package dev.distributedlock.interceptor.declaration;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 import dev.distributedlock.DeclaringMethod;
@@ -27,6 +28,7 @@ import dev.distributedlock.LockOptions;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.internal.Guides;
+import dev.distributedlock.internal.Padding;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanExpressionException;
@@ -46,6 +48,9 @@ public final class DeclaredStrings {
 	private static final Pattern EXPRESSION = Pattern.compile("#\\{|(?<!\\w)#[a-zA-Z_]");
 
 	private static final Pattern ARGUMENT = Pattern.compile("(?<!['\\w])#(?!this\\b|root\\b)[a-zA-Z_]");
+
+	/** A placeholder that is not escaped, with at most one level of nested braces. */
+	private static final Pattern PLACEHOLDER = Pattern.compile("(?<!\\\\)\\$\\{(?:[^{}]|\\{[^{}]*})*}");
 
 	private final PropertyResolver properties;
 
@@ -73,12 +78,32 @@ public final class DeclaredStrings {
 		String name = resolve("name", declared, declaration);
 		try {
 			LockKey.of(name);
-			return name;
 		}
 		catch (InvalidLockKeyException ex) {
 			throw declaration.invalid("name", declared,
 					(name.isBlank()) ? "is blank" : "cannot name a lock: " + ex.getMessage(), "Give the lock a name.",
 					ex);
+		}
+		rejectPaddedPlaceholders("name", declared, name, declaration);
+		if (Padding.isAround(name)) {
+			throw declaration.invalid("name", declared, Padding.problem(name), Padding.remedy(name) + ".");
+		}
+		return name;
+	}
+
+	/**
+	 * Rejects a property whose padding becomes part of a lock's identity, as in
+	 * <code>${region}-orders</code>.
+	 * @param constant the constant text in that identity
+	 */
+	void rejectPaddedPlaceholders(String attribute, String declared, String constant, DeclarationSite declaration) {
+		for (MatchResult placeholder : PLACEHOLDER.matcher(declared).results().toList()) {
+			String value = resolve(attribute, placeholder.group(), declaration);
+			if (Padding.isAround(value) && constant.contains(value)) {
+				throw declaration.invalid(attribute, declared,
+						"contains " + placeholder.group() + ", whose value " + Padding.problem(value),
+						Padding.remedy(value) + ".");
+			}
 		}
 	}
 

@@ -18,6 +18,7 @@ package dev.distributedlock.store.consul;
 import java.time.Duration;
 import java.util.regex.Pattern;
 
+import dev.distributedlock.internal.Padding;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.record.StoredNames;
 
@@ -37,6 +38,7 @@ public record ConsulLockStoreOptions(String prefix, String keyPrefix, Duration c
 	private static final Pattern PREFIX = Pattern.compile("[\\w,=-][\\w.,=-]*(/[\\w,=-][\\w.,=-]*)*");
 
 	public ConsulLockStoreOptions {
+		Padding.reject("keyPrefix", keyPrefix);
 		String path = path(prefix, keyPrefix);
 		if (!PREFIX.matcher(path).matches()) {
 			throw new IllegalArgumentException(

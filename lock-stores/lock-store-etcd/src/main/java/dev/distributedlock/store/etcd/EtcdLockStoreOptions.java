@@ -18,6 +18,7 @@ package dev.distributedlock.store.etcd;
 import java.time.Duration;
 import java.util.Objects;
 
+import dev.distributedlock.internal.Padding;
 import dev.distributedlock.store.LockStore;
 
 /**
@@ -40,6 +41,8 @@ public record EtcdLockStoreOptions(String prefix, String keyPrefix, Duration com
 		Objects.requireNonNull(prefix, "'prefix' must not be null");
 		Objects.requireNonNull(keyPrefix, "'keyPrefix' must not be null");
 		Objects.requireNonNull(commandTimeout, "'commandTimeout' must not be null");
+		Padding.reject("prefix", prefix);
+		Padding.reject("keyPrefix", keyPrefix);
 		String path = path(prefix, keyPrefix);
 		if (path.isEmpty() || path.endsWith("/")) {
 			throw new IllegalArgumentException(

@@ -18,6 +18,8 @@ package dev.distributedlock.store.kafka;
 import java.time.Duration;
 import java.util.Objects;
 
+import dev.distributedlock.internal.Padding;
+
 /**
  * Options for a {@link KafkaLockStore}.
  *
@@ -36,6 +38,7 @@ public record KafkaLockStoreOptions(String topic, int partitions, boolean create
 		if (topic.isBlank()) {
 			throw new IllegalArgumentException("'topic' must not be blank");
 		}
+		Padding.reject("topic", topic);
 		if (partitions < 1) {
 			throw new IllegalArgumentException("'partitions' must be at least 1 but was " + partitions);
 		}

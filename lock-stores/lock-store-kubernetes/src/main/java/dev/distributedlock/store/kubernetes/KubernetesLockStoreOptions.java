@@ -17,6 +17,7 @@ package dev.distributedlock.store.kubernetes;
 
 import java.time.Duration;
 
+import dev.distributedlock.internal.Padding;
 import dev.distributedlock.store.LockStore;
 
 /**
@@ -37,6 +38,7 @@ public record KubernetesLockStoreOptions(String namespace, String prefix, Durati
 	 * @throws IllegalArgumentException if the namespace is not a valid name
 	 */
 	public KubernetesLockStoreOptions {
+		Padding.reject("prefix", prefix);
 		if (!namespace.matches("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")) {
 			throw new IllegalArgumentException("'namespace' must consist of up to 63 lower-case letters, digits and "
 					+ "hyphens, such as 'shop', but was '" + namespace + "'");

@@ -45,6 +45,7 @@ import com.mongodb.client.model.Sorts;
 import com.mongodb.client.model.Updates;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.Ticker;
+import dev.distributedlock.internal.Padding;
 import dev.distributedlock.store.BlockingCalls;
 import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.record.RecordPoll;
@@ -106,6 +107,7 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 	private final Set<String> addresses = ConcurrentHashMap.newKeySet();
 
 	MongoRecords(MongoDatabase database, String collection, Duration timeout) {
+		Padding.reject("collection", collection);
 		// The application may have changed how values are read.
 		this.locks = database.withCodecRegistry(MongoClientSettings.getDefaultCodecRegistry())
 			.withReadPreference(ReadPreference.primary())

@@ -18,6 +18,8 @@ package dev.distributedlock.store.rabbitmq;
 import java.time.Duration;
 import java.util.Objects;
 
+import dev.distributedlock.internal.Padding;
+
 /**
  * Options for a {@link RabbitLockStore}.
  *
@@ -33,6 +35,7 @@ public record RabbitLockStoreOptions(String stream, boolean createStreams, Durat
 		if (stream.isBlank()) {
 			throw new IllegalArgumentException("'stream' must not be blank");
 		}
+		Padding.reject("stream", stream);
 		if (responseTimeout.isNegative() || responseTimeout.isZero()) {
 			throw new IllegalArgumentException("'responseTimeout' must be positive but was " + responseTimeout);
 		}

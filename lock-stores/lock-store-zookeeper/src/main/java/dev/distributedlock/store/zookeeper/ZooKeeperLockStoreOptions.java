@@ -18,6 +18,7 @@ package dev.distributedlock.store.zookeeper;
 import java.time.Duration;
 import java.util.Objects;
 
+import dev.distributedlock.internal.Padding;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.record.StoredNames;
 
@@ -41,6 +42,7 @@ public record ZooKeeperLockStoreOptions(String root, String keyPrefix, long toke
 		Objects.requireNonNull(root, "'root' must not be null");
 		Objects.requireNonNull(keyPrefix, "'keyPrefix' must not be null");
 		Objects.requireNonNull(commandTimeout, "'commandTimeout' must not be null");
+		Padding.reject("keyPrefix", keyPrefix);
 		String path = path(root, keyPrefix);
 		if (!path.matches("(/[\\w.:%-]+)+") || path.matches(".*/\\.{1,2}(/.*)?")) {
 			throw new IllegalArgumentException(
