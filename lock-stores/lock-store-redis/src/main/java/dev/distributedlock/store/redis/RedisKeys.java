@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 
 import dev.distributedlock.LockKey;
+import dev.distributedlock.internal.Padding;
 import dev.distributedlock.internal.UniqueIds;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,7 @@ final class RedisKeys {
 			throw new IllegalArgumentException(
 					"'keyPrefix' must not be blank or contain braces or control characters but was '" + prefix + "'");
 		}
+		Padding.reject("keyPrefix", prefix);
 		this.prefix = prefix;
 		for (int i = 0; i < BUCKETS; i++) {
 			String bucket = bucket(i);
