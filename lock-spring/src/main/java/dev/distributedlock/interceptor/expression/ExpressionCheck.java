@@ -17,6 +17,7 @@ package dev.distributedlock.interceptor.expression;
 
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,25 +45,23 @@ import org.springframework.expression.spel.ast.BeanReference;
 import org.springframework.expression.spel.ast.CompoundExpression;
 import org.springframework.expression.spel.ast.ConstructorReference;
 import org.springframework.expression.spel.ast.Elvis;
+import org.springframework.expression.spel.ast.InlineList;
 import org.springframework.expression.spel.ast.OpDec;
 import org.springframework.expression.spel.ast.OpInc;
 import org.springframework.expression.spel.ast.OpPlus;
 import org.springframework.expression.spel.ast.Projection;
 import org.springframework.expression.spel.ast.PropertyOrFieldReference;
 import org.springframework.expression.spel.ast.Selection;
-import org.springframework.expression.spel.ast.StringLiteral;
 import org.springframework.expression.spel.ast.Ternary;
 import org.springframework.expression.spel.ast.TypeReference;
 import org.springframework.expression.spel.ast.VariableReference;
 import org.springframework.expression.spel.standard.SpelExpression;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.StringUtils;
 
 /**
  * Finds common mistakes in a key expression before the first call: a misspelled
- * parameter, property, bean or class, a constant without quotes, and a parameter within
- * quotes.
+ * parameter, property, bean or class, and a constant without quotes.
  */
 final class ExpressionCheck {
 
@@ -73,13 +72,12 @@ final class ExpressionCheck {
 	/** Types that say nothing about the properties of their values. */
 	private static final Set<Class<?>> OPEN = Set.of(Object.class, Optional.class, Class.class);
 
-	/** Matches {@code #id} and <code>{id}</code>. */
-	private static final Pattern VARIABLE = Pattern
-		.compile("[#{](\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*)");
-
 	private static final Pattern UNREPEATABLE = Pattern
 		.compile("T\\((?:java\\.(?:lang|util)\\.)?(?:UUID|Math|System|Thread)\\)"
 				+ "\\.(randomUUID|random|nanoTime|identityHashCode|currentThread)\\b");
+
+	/** An operand with such a name shows that a sum is intended. */
+	private static final Pattern OFFSET = Pattern.compile("(?i)(offset|delta)\\b");
 
 	private final String source;
 
@@ -117,9 +115,6 @@ final class ExpressionCheck {
 			check(expression.getAST(), /* onRoot= */ true);
 			checkRepeatable(expression.getAST());
 		}
-		else {
-			checkLiteral(part.getExpressionString());
-		}
 	}
 
 	private void check(SpelNode node, boolean onRoot) {
@@ -128,9 +123,6 @@ final class ExpressionCheck {
 		}
 		if (node instanceof CompoundExpression) {
 			typeOf(node, this::reject);
-		}
-		if (node instanceof StringLiteral literal) {
-			checkLiteral(String.valueOf(literal.getLiteralValue().getValue()));
 		}
 		if (node instanceof BeanReference) {
 			checkBean(node.toStringAST().replaceAll("^@|'", ""));
@@ -143,7 +135,7 @@ final class ExpressionCheck {
 					"changes a value (at position " + node.getStartPosition() + ")", "Compare values with ==.");
 		}
 		if (node instanceof OpPlus && node.getChildCount() == 2 && isNumber(node.getChild(0))
-				&& isNumber(node.getChild(1))) {
+				&& isNumber(node.getChild(1)) && !OFFSET.matcher(node.toStringAST()).find()) {
 			warn("adds two numbers, so 1 and 2 get the same lock as 3 and 0. For a composite key, write "
 					+ "#{#first}/#{#second}");
 		}
@@ -220,19 +212,6 @@ final class ExpressionCheck {
 		}
 	}
 
-	private void checkLiteral(String text) {
-		VARIABLE.matcher(text)
-			.results()
-			.map((variable) -> variable.group(1))
-			.filter(this.variables::contains)
-			.filter((name) -> StringUtils.countOccurrencesOf(this.source, "#" + name) <= StringUtils
-				.countOccurrencesOf(text, "#" + name))
-			.findFirst()
-			.ifPresent(
-					(name) -> warn("has '" + name + "' in a constant, so all values of that parameter share one lock. "
-							+ "Use a template, as in order-#{#" + name + "}"));
-	}
-
 	private void checkBean(String name) {
 		if (!this.beans.containsBean(name)) {
 			throw this.declaration.invalid("key", this.source,
@@ -254,6 +233,19 @@ final class ExpressionCheck {
 
 	private void warn(String problem) {
 		logger.warn("The key \"{}\" of {} {}.", this.source, this.declaration.location(), problem);
+	}
+
+	/** Returns whether the value of an expression is known to have several elements. */
+	boolean isCollection(Expression part) {
+		if (!(part instanceof SpelExpression expression)) {
+			return false;
+		}
+		SpelNode node = expression.getAST();
+		SpelNode last = (node instanceof CompoundExpression) ? node.getChild(node.getChildCount() - 1) : node;
+		Class<?> type = typeOf(node, (property, owner) -> {
+		});
+		return last instanceof InlineList || last instanceof Projection || Collection.class.isAssignableFrom(type)
+				|| (type.isArray() && type != byte[].class && type != char[].class);
 	}
 
 	private boolean isNumber(SpelNode node) {

@@ -79,12 +79,15 @@ public final class LockKeyExpression implements LockKeys {
 
 	private final LockKeyConversion conversion;
 
+	private final boolean several;
+
 	/** Holds the state that all calls share, such as cached property accessors. */
 	private final StandardEvaluationContext shared = new StandardEvaluationContext();
 
-	private LockKeyExpression(List<Expression> parts, LockVariables variables, LockKeyConversion conversion,
-			BeanFactory beans, TypeLocator types) {
+	private LockKeyExpression(List<Expression> parts, boolean several, LockVariables variables,
+			LockKeyConversion conversion, BeanFactory beans, TypeLocator types) {
 		this.parts = parts;
+		this.several = several;
 		this.variables = variables;
 		this.conversion = conversion;
 		this.shared.setBeanResolver(new BeanFactoryResolver(beans));
@@ -112,7 +115,8 @@ public final class LockKeyExpression implements LockKeys {
 		ExpressionCheck check = new ExpressionCheck(source, name, variables, beans, types, declaration);
 		List<Expression> parts = parts(source, check, declaration);
 		parts.forEach(check::check);
-		return new LockKeyExpression(parts, variables,
+		new QuotedParameters(source, variables, declaration).check(parts);
+		return new LockKeyExpression(parts, parts.size() == 1 && check.isCollection(parts.get(0)), variables,
 				new LockKeyConversion("Lock key \"" + source + "\" of " + declaration.location(), name), beans, types);
 	}
 
@@ -158,6 +162,11 @@ public final class LockKeyExpression implements LockKeys {
 	public boolean areOrdered(MethodInvocation invocation) {
 		return !(this.parts.get(0) instanceof SpelExpression spel) || spel.getAST() instanceof InlineList
 				|| !UnorderedValues.areReadBy(spel.getAST(), context(invocation));
+	}
+
+	@Override
+	public boolean areSeveral() {
+		return this.several;
 	}
 
 	@Override

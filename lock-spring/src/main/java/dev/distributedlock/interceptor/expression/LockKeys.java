@@ -47,6 +47,14 @@ public interface LockKeys {
 	}
 
 	/**
+	 * Returns whether the declaration shows that a call can have several keys.
+	 * @return whether the expression is a list, a projection or a collection
+	 */
+	default boolean areSeveral() {
+		return false;
+	}
+
+	/**
 	 * Returns the constant text of the key expression, with {@code *} for its other
 	 * parts.
 	 * @return a pattern such as {@code user:*}, empty if there is no expression
