@@ -33,7 +33,7 @@ import org.springframework.util.ReflectionUtils;
  * Rejects locks on the methods that the container calls to create, initialize and destroy
  * a bean. It calls them on the bean itself and not on its proxy.
  */
-final class ContainerMethods {
+public final class ContainerMethods {
 
 	private static final List<String> ANNOTATIONS = List.of("jakarta.annotation.PostConstruct",
 			"jakarta.annotation.PreDestroy", "org.springframework.context.annotation.Bean", "org.apache.camel.Consume",
@@ -46,13 +46,22 @@ final class ContainerMethods {
 	private ContainerMethods() {
 	}
 
-	static void reject(DeclarationSite declaration) {
-		Method method = declaration.method();
-		if (ReflectionUtils.isEqualsMethod(method) || ReflectionUtils.isHashCodeMethod(method) || isAwareSetter(method)
+	/**
+	 * Returns whether a method is called on the bean itself, and not on its proxy.
+	 * @param method the method
+	 * @return whether it is such a callback
+	 */
+	public static boolean isCallback(Method method) {
+		return ReflectionUtils.isEqualsMethod(method) || ReflectionUtils.isHashCodeMethod(method)
+				|| isAwareSetter(method)
 				|| ANNOTATIONS.stream().anyMatch((annotation) -> AnnotatedElementUtils.isAnnotated(method, annotation))
 				|| INTERFACES.stream()
 					.anyMatch((callback) -> callback.isAssignableFrom(method.getDeclaringClass())
-							&& ClassUtils.hasMethod(callback, method))) {
+							&& ClassUtils.hasMethod(callback, method));
+	}
+
+	static void reject(DeclarationSite declaration) {
+		if (isCallback(declaration.method())) {
 			throw declaration.invalid(
 					"is a callback that is not called through the bean's proxy, so it would run without the lock",
 					"Use LockOperations in its body, or have it call a locked method of another bean; startup work "

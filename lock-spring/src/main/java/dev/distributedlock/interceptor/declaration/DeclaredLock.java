@@ -62,12 +62,16 @@ public record DeclaredLock(DeclarationSite declaration, LockDefinition definitio
 
 	/**
 	 * An overload may take the key from other parameters, unless it also has the one that
-	 * the other key uses. Between different methods, equal positions mean nothing.
+	 * the other key uses. Between different methods, equal positions mean nothing. A
+	 * method with several keys is assumed to pass on one of them.
 	 */
 	private boolean passesKeyTo(DeclaredLock other) {
 		Method own = this.declaration.method();
 		boolean overload = own.getName().equals(other.declaration.method().getName());
 		String key = other.definition.key();
+		if (this.keys.areSeveral()) {
+			return true;
+		}
 		if (key.equals(this.definition.key())) {
 			return overload || !key.matches(".*#([ap]\\d|root\\b).*");
 		}

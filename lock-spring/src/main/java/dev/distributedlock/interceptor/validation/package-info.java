@@ -21,12 +21,15 @@
  *   ProxyRules              rejects classes and bean definitions that no proxy can lock
  *   InterceptionCheck              rejects methods whose calls do not reach the lock
  *   StoreSupportCheck       rejects locks that the store does not support
- *   TransactionAdviceCheck  rejects locks in transactions that would begin too late, and warns about names used for both kinds of lock
+ *   TransactionAdviceCheck  rejects locks in transactions that would begin too late
  *   LockTimesCheck          rejects durations that contradict each other
  *   JobsCheck               rejects jobs that would skip each other
  *   CallersReport           warns about listeners that skip, and responses that are sent before the release
- *   LookalikeLocks          warns about declarations that look like one lock, but are two
- *   SelfInvocations         warns about calls that bypass the proxy
+ *   LookalikeLocks          rejects declarations that look like one lock, but are two, or warns about them
+ *   SelfInvocations         rejects calls that bypass the proxy without any lock, and warns about doubtful ones
+ *     SelfCallSearch        follows the bean from each method that others can call, as an Invocation
+ *     LocksInCode           finds the Protection under which a call runs
+ *     BeanCode              reads class files into MethodCode, with CallRecorder and Operands
  * </pre>
  */
 @Internal

@@ -38,8 +38,8 @@ class SelfInvocationTests {
 	private static final String REPORT = "calls its own locked methods: ";
 
 	@Test
-	void selfInvocationIsReported(CapturedOutput output) {
-		assertUnlocked(Inherited.class, output, "[run() calls work]");
+	void selfInvocationFailsAtStartup() {
+		LockedBeans.startFails(LockedBeans.context(), Inherited.class, "[run() calls work]");
 	}
 
 	@Test
@@ -67,19 +67,6 @@ class SelfInvocationTests {
 	void callDuringBeanCreationIsReported(CapturedOutput output) {
 		assertReported(LockedBeans.context(), Constructing.class, output,
 				"[init() calls work, the constructor calls work]");
-	}
-
-	private static void assertUnlocked(Class<? extends Runs> bean, CapturedOutput output, String calls) {
-		assertUnlocked(LockedBeans.context(), bean, output, calls);
-	}
-
-	private static void assertUnlocked(ApplicationContextRunner runner, Class<? extends Runs> bean,
-			CapturedOutput output, String calls) {
-		assertReported(runner, bean, output, calls);
-		runner.withBean(bean).run((context) -> {
-			context.getBean(Runs.class).run();
-			assertThat(((RecordingLockRegistry) context.getBean(LockRegistry.class)).requests()).isEmpty();
-		});
 	}
 
 	private static void assertReported(ApplicationContextRunner runner, Class<?> bean, CapturedOutput output,

@@ -58,11 +58,9 @@ class StartupReportsTests {
 	}
 
 	@Test
-	void callsOfLockedMethodsWithinTheObjectAreReported(CapturedOutput output) {
-		this.runner.withBean(Calling.class)
-			.run((context) -> assertThat(output).containsOnlyOnce("calls its own locked methods")
-				.contains("Calling calls",
-						"[direct() calls locked, inLambda() calls locked, reference() calls locked]"));
+	void callsOfLockedMethodsWithinTheObjectAreReportedTogether() {
+		LockedBeans.startFails(this.runner, Calling.class, "Calling.locked()",
+				"[direct() calls locked, inLambda() calls locked, reference() calls locked]");
 	}
 
 	@Test

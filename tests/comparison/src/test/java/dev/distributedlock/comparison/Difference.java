@@ -43,6 +43,20 @@ enum Difference {
 	/** Such a type usually does its work after the lock is released. */
 	LAZY_RETURN_TYPE(InvalidLockDeclarationException.class, "released before the work is done"),
 
+	/**
+	 * The class does not show that all callers hold the lock, and usually they do not.
+	 */
+	SELF_INVOCATION(InvalidLockDeclarationException.class, "its own class calls it"),
+
+	/** The library cannot tell whether another bean takes the lock. */
+	DOUBTFUL_SELF_INVOCATION("calls its own locked methods"),
+
+	/** They are almost always meant as one lock. */
+	TWO_FORMS(InvalidLockDeclarationException.class, "do NOT exclude each other"),
+
+	/** An instance without the blank would have other locks. */
+	PADDED_NAME(InvalidLockDeclarationException.class, "invisible character"),
+
 	/** The library cannot tell whether the remaining work needs the lock. */
 	UNFINISHED_RESULT("would continue without the lock"),
 

@@ -16,13 +16,16 @@
 package dev.distributedlock.comparison;
 
 import java.util.List;
+import java.util.function.LongSupplier;
 
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.annotation.LockMode;
+import jakarta.annotation.PostConstruct;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Lazy;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -63,6 +66,103 @@ class SelfCallTests extends Comparison {
 	@Test
 	void writerMayCallAReader() {
 		assertThat(startWith(Prices.class).update()).isEqualTo(2);
+	}
+
+	@Test
+	void lockedMethodMayCallAnotherThroughAPrivateOne() {
+		assertThat(startWith(Batches.class).checkOut(1)).isOne();
+	}
+
+	@Test
+	void methodThatLocksAllKeysMayCallTheOneThatLocksEach() {
+		assertThat(startWith(Batches.class).payAll(List.of(1L, 2L))).containsExactly(1L, 2L);
+	}
+
+	@Test
+	void initializationMayWarmUpALockedMethod() {
+		assertThat(startWith(WarmUp.class).pay(1)).isOne();
+	}
+
+	@Test
+	void workThatAnotherBeanLocksMayCallALockedMethod() {
+		expectWarning(Difference.DOUBTFUL_SELF_INVOCATION);
+		ApplicationContext beans = start(Setup.MINIMAL, Delegating.class, Guard.class);
+		assertThat(beans.getBean(Delegating.class).payLater(beans.getBean(Guard.class), 1)).isOne();
+	}
+
+	@Test
+	void methodWhoseCallersHoldTheLockMustSaySo() {
+		assertOnlyLibraryFails(Difference.SELF_INVOCATION, () -> {
+			ApplicationContext beans = start(Setup.MINIMAL, Trusting.class, Guard.class);
+			assertThat(beans.getBean(Guard.class).locked(1, () -> beans.getBean(Trusting.class).step(1))).isOne();
+		});
+	}
+
+	static class Orders {
+
+		@DistributedLock(name = "orders", key = "#id")
+		long pay(long id) {
+			HeldLocks.assertAny();
+			return id;
+		}
+
+	}
+
+	static class Batches extends Orders {
+
+		@DistributedLock(name = "orders", key = "#id")
+		long checkOut(long id) {
+			return step(id);
+		}
+
+		private long step(long id) {
+			return pay(id);
+		}
+
+		@DistributedLock(name = "orders", key = "#ids")
+		List<Long> payAll(List<Long> ids) {
+			return ids.stream().map(this::pay).toList();
+		}
+
+	}
+
+	static class WarmUp {
+
+		@PostConstruct
+		void warmUp() {
+			pay(0);
+		}
+
+		@DistributedLock(name = "orders", key = "#id")
+		long pay(long id) {
+			return id;
+		}
+
+	}
+
+	static class Guard {
+
+		@DistributedLock(name = "orders", key = "#id")
+		long locked(long id, LongSupplier work) {
+			return work.getAsLong();
+		}
+
+	}
+
+	static class Delegating extends Orders {
+
+		long payLater(Guard guard, long id) {
+			return guard.locked(id, () -> pay(id));
+		}
+
+	}
+
+	static class Trusting extends Orders {
+
+		long step(long id) {
+			return pay(id);
+		}
+
 	}
 
 	record Receipt(long id) {

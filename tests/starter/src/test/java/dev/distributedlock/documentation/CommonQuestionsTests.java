@@ -39,6 +39,7 @@ import dev.distributedlock.testsupport.TlsMaterial;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
@@ -46,11 +47,12 @@ import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.context.SecurityContextHolder;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Runs the answers to common questions, as the guides give them.
@@ -67,12 +69,13 @@ class CommonQuestionsTests {
 		.withBean(Orders.class);
 
 	@Test
-	void callFromTheSameClassNeedsALockInCode() {
+	@ExtendWith(OutputCaptureExtension.class)
+	void callFromTheSameClassNeedsALockInCode(CapturedOutput output) {
 		this.application.run((context) -> {
 			Orders orders = context.getBean(Orders.class);
-			assertThatIllegalStateException().isThrownBy(() -> orders.closeWithoutLock(7));
 			assertThat(orders.closeWithLock(7)).isEqualTo(orders.close(7));
 		});
+		assertThat(output).doesNotContain("its own locked methods");
 	}
 
 	@Test
@@ -161,10 +164,6 @@ class CommonQuestionsTests {
 		@DistributedLock(name = "orders", key = "#id")
 		public LockKey close(long id) {
 			return LockContext.current().key(); // throws if no lock is held
-		}
-
-		public LockKey closeWithoutLock(long id) {
-			return close(id);
 		}
 
 		public LockKey closeWithLock(long id) {
