@@ -18,20 +18,28 @@ package dev.distributedlock.interceptor.validation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.declaration.DeclaredLock;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
+import dev.distributedlock.internal.Guides;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.asm.Opcodes;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+
 /**
- * Warns about declarations that look like one lock, but do not exclude each other.
+ * Finds declarations that look like one lock, but do not exclude each other. Rejects them
+ * if they are certainly meant as one, and warns otherwise.
  */
 final class LookalikeLocks implements StartupCheck {
 
@@ -39,6 +47,8 @@ final class LookalikeLocks implements StartupCheck {
 
 	/** What an aspect may have put between a prefix and a key. */
 	private static final List<String> SEPARATORS = List.of(":", "", "_", "-", ".", "/", "#");
+
+	private static final String IDEMPOTENT = "dev.distributedlock.idempotency.Idempotent";
 
 	private final LockedMethodSource operations;
 
@@ -49,14 +59,14 @@ final class LookalikeLocks implements StartupCheck {
 	@Override
 	public void check(DeclarationErrors mistakes) {
 		group(this.operations.locks().filter(DeclaredLock::named), (lock) -> lock.definition().name())
-			.forEach(LookalikeLocks::reportTwoPlaces);
+			.forEach((name, locks) -> checkPlaces(name, locks, mistakes));
 		Map<String, List<DeclaredLock>> joined = new TreeMap<>();
 		this.operations.locks()
 			.forEach((lock) -> SEPARATORS.stream()
 				.map((separator) -> String.join(separator, lock.keyParts()))
 				.distinct()
 				.forEach((pattern) -> joined.computeIfAbsent(pattern, (same) -> new ArrayList<>()).add(lock)));
-		joined.forEach(LookalikeLocks::reportTwoForms);
+		joined.forEach((pattern, locks) -> checkForms(pattern, locks, mistakes));
 	}
 
 	private static Map<String, List<DeclaredLock>> group(Stream<DeclaredLock> locks,
@@ -64,17 +74,43 @@ final class LookalikeLocks implements StartupCheck {
 		return locks.collect(Collectors.groupingBy(by, TreeMap::new, Collectors.toList()));
 	}
 
-	private static void reportTwoPlaces(String name, List<DeclaredLock> locks) {
+	private static void checkPlaces(String name, List<DeclaredLock> locks, DeclarationErrors mistakes) {
 		List<String> inTransaction = locations(locks.stream().filter(DeclaredLock::inTransaction));
-		if (!inTransaction.isEmpty() && inTransaction.size() < locks.size()) {
-			logger.warn("The lock '{}' is scoped to the transaction of {}, but has a lease on other methods: they do "
-					+ "NOT exclude each other. Use different names, or @DistributedLock(inTransaction = true) on all of them.",
-					name, inTransaction);
+		List<String> withLease = locations(locks.stream().filter((lock) -> !lock.inTransaction()));
+		if (inTransaction.isEmpty() || withLease.isEmpty()) {
+			return;
 		}
+		report(locks, areAlternatives(locks), name,
+				"is scoped to the transaction of " + inTransaction + ", but has a lease on " + withLease
+						+ ": they do NOT exclude each other",
+				"Use different names, or @DistributedLock(inTransaction = true) on all of them.", mistakes);
+	}
+
+	/**
+	 * A lease around a call of the transaction-scoped lock is correct. That is only ruled
+	 * out if one class has all of these locks, and never calls the methods of the latter.
+	 */
+	private static boolean areAlternatives(List<DeclaredLock> locks) {
+		if (locks.stream().map(DeclaredLock::keyParts).distinct().count() > 1) {
+			return false;
+		}
+		Set<String> inner = locks.stream()
+			.filter(DeclaredLock::inTransaction)
+			.map((lock) -> lock.declaration().method().getName())
+			.collect(Collectors.toSet());
+		return locks.stream()
+			.map((lock) -> lock.declaration().type())
+			.filter((type) -> locks.stream()
+				.allMatch((lock) -> lock.declaration().method().getDeclaringClass().isAssignableFrom(type)))
+			.anyMatch((type) -> new BeanCode(type).methods()
+				.filter((method) -> !method.is(Opcodes.ACC_BRIDGE)
+						&& !inner.contains(method.name().split("\\$", -1)[0]))
+				.flatMap((method) -> method.calls().stream())
+				.noneMatch((call) -> inner.contains(call.name().split("\\$", -1)[0])));
 	}
 
 	/** A colon separates the name from the key, but is escaped within either. */
-	private static void reportTwoForms(String pattern, List<DeclaredLock> locks) {
+	private static void checkForms(String pattern, List<DeclaredLock> locks, DeclarationErrors mistakes) {
 		Collection<List<DeclaredLock>> forms = group(locks.stream(), (lock) -> lock.keyParts().toString()).values();
 		List<String> all = locations(locks.stream());
 		// A method that declares all forms excludes all others.
@@ -85,11 +121,41 @@ final class LookalikeLocks implements StartupCheck {
 			.map(List::toString)
 			.toList();
 		if (apart.size() > 1) {
-			logger.warn(
-					"The lock '{}' is divided into name and key in different ways by {}: they do NOT exclude "
-							+ "each other. A name is not the same as a prefix in the key. Use the same name, without a "
-							+ "separator at its end, and the same form of key on all of them.",
-					pattern, String.join(" and ", apart));
+			report(locks, !mayBeUnrelated(pattern, locks), pattern,
+					"is divided into name and key in different ways by " + String.join(" and ", apart)
+							+ ": they do NOT exclude each other",
+					"A name is not the same as a prefix in the key. Use the same name, without a separator at its end, and the same form of key on all of them. "
+							+ "If they are meant to be different locks, give them unrelated names. See " + Guides.URL
+							+ "migration/README.md#one-form-for-each-key",
+					mistakes);
+		}
+	}
+
+	/**
+	 * The names 'order' and 'order-item' may be two locks, although their keys give the
+	 * same text.
+	 */
+	private static boolean mayBeUnrelated(String pattern, List<DeclaredLock> locks) {
+		return !pattern.contains(":") && locks.stream().allMatch(DeclaredLock::named)
+				&& locks.stream()
+					.map((lock) -> lock.definition().name().replaceFirst("[-_./#]+$", ""))
+					.distinct()
+					.count() > 1;
+	}
+
+	private static void report(List<DeclaredLock> locks, boolean certain, String lock, String problem, String remedy,
+			DeclarationErrors mistakes) {
+		List<DeclarationSite> sites = locks.stream()
+			.map(DeclaredLock::declaration)
+			.sorted(Comparator.comparing(DeclarationSite::qualifiedLocation))
+			.toList();
+		// The name of an idempotent method identifies results, not shared data.
+		if (certain
+				&& sites.stream().noneMatch((site) -> AnnotatedElementUtils.isAnnotated(site.method(), IDEMPOTENT))) {
+			mistakes.add(sites.get(0).invalid("the lock '" + lock + "'", problem, remedy));
+		}
+		else {
+			logger.warn("The lock '{}' {}. {}", lock, problem, remedy);
 		}
 	}
 

@@ -45,8 +45,23 @@ class DoubtfulLocksTests {
 	}
 
 	@Test
+	void lockThatOneClassTakesWithAndWithoutALeaseFailsAtStartup() {
+		LockedBeans.startFails(this.runner.withBean(TransactionLocking.class, () -> (keys, wait) -> true), Mixed.class,
+				"'accounts'", "withdraw(String)", "deposit(String)", "inTransaction = true");
+	}
+
+	@Test
+	void leaseAroundACallOfTheTransactionScopedLockCausesOnlyAWarning(CapturedOutput output) {
+		this.runner.withBean(Nested.class)
+			.withBean(TransactionLocking.class, () -> (keys, wait) -> true)
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).containsOnlyOnce("The lock 'accounts' is scoped to the transaction");
+	}
+
+	@Test
 	void nameUsedWithAndWithoutALeaseIsReported(CapturedOutput output) {
 		this.runner.withBean(Accounts.class)
+			.withBean(Deposits.class)
 			.withBean(TransactionLocking.class, () -> (keys, wait) -> true)
 			.run((context) -> assertThat(output)
 				.containsOnlyOnce("The lock 'accounts' is scoped to the transaction of [Accounts.withdraw(String)]")
@@ -75,12 +90,33 @@ class DoubtfulLocksTests {
 		public void withdraw(String id) {
 		}
 
+		@DistributedLock(name = "savings", key = "#id", inTransaction = true)
+		public void save(String id) {
+		}
+
+	}
+
+	static class Deposits {
+
 		@DistributedLock(name = "accounts", key = "#id")
 		public void deposit(String id) {
 		}
 
-		@DistributedLock(name = "savings", key = "#id", inTransaction = true)
-		public void save(String id) {
+	}
+
+	static class Mixed extends Accounts {
+
+		@DistributedLock(name = "accounts", key = "#id")
+		public void deposit(String id) {
+		}
+
+	}
+
+	static class Nested extends Accounts {
+
+		@DistributedLock(name = "accounts", key = "#id")
+		public void close(String id, Accounts proxy) {
+			proxy.withdraw(id);
 		}
 
 	}

@@ -68,10 +68,19 @@ class OwnAttributesTests {
 	@CsvSource({ "user:,#id,,user:#{#id}", "user_,#id,,user_#{#id}", "user-,#id,,user-#{#id}", "user,#id,,user_#{#id}",
 			"user,#id,,user#{#id}", "user,#id,,user.#{#id}", "user:,#id,user,#id", "user,:#{#id},user,#id",
 			"lock:user:,#id,lock,user:#{#id}" })
-	void formsThatAnAspectWouldJoinAreReportedOnce(String name, String key, String otherName, String otherKey,
+	void formsThatAnAspectWouldJoinFailAtStartup(String name, String key, String otherName, String otherKey) {
+		withForms(name, key, otherName, otherKey).run((context) -> assertThat(context).getFailure()
+			.message()
+			.containsOnlyOnce(TWO_FORMS)
+			.contains("without a separator"));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "import,orders-#{#id},import-orders,#id", "order,item_#{#id},order_item,#id" })
+	void namesThatMayBeUnrelatedCauseOnlyAWarning(String name, String key, String otherName, String otherKey,
 			CapturedOutput output) {
 		withForms(name, key, otherName, otherKey).run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).containsOnlyOnce(TWO_FORMS).contains("without a separator");
+		assertThat(output).containsOnlyOnce(TWO_FORMS);
 	}
 
 	@ParameterizedTest
