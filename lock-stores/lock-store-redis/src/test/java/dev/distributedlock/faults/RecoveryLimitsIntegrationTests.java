@@ -181,7 +181,7 @@ class RecoveryLimitsIntegrationTests {
 			application.locks().acquire(Deployment.patient(key)).close();
 		}
 		catch (LockLostException ex) {
-			// Such a server also evicts locks.
+			// An allkeys policy also evicts locks.
 		}
 	}
 

@@ -78,13 +78,13 @@ public final class RedisKeys implements AfterEachCallback {
 	}
 
 	/**
-	 * Returns whether a key exists even if no lock is held: a counter, a gate or a
-	 * roster.
+	 * Returns whether a key exists even if no lock is held: a counter, a gate, a roster,
+	 * or the hash for the copies of a bucket.
 	 * @param key the name
 	 * @return whether it belongs to no lock
 	 */
 	public static boolean isPermanent(String key) {
-		return key.matches(".*:(token|gate|gate:backup|roster|roster:version)");
+		return key.matches(".*:(token|gate|gate:backup|gate:copy|copies|roster|roster:version)");
 	}
 
 	/**

@@ -16,6 +16,7 @@
 package dev.distributedlock.store.redis;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,6 +26,7 @@ import java.util.concurrent.CompletionStage;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.StoredLock;
+import dev.distributedlock.store.redis.ServerInfo.Copies;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +45,10 @@ final class LockListing {
 
 	private final RedisTransport transport;
 
-	LockListing(RedisKeys keys, RedisTransport transport) {
+	private final ServerInfo facts;
+
+	LockListing(RedisKeys keys, RedisTransport transport, ServerInfo facts) {
+		this.facts = facts;
 		this.keys = keys;
 		this.transport = transport;
 	}
@@ -65,22 +70,36 @@ final class LockListing {
 	 */
 	private CompletionStage<List<StoredLock>> search(@Nullable LockKey within, long max, Set<String> described,
 			List<StoredLock> before, int limit) {
-		return this.transport.keys(this.keys.locks(within), (int) Math.min(max, Integer.MAX_VALUE))
-			.thenCompose((names) -> {
-				// The pattern matches only names that are longer than the first key.
-				Set<String> all = new TreeSet<>(names);
-				if (within != null) {
-					all.add(this.keys.lock(within));
-				}
-				all.addAll(described);
-				List<LockKey> further = all.stream()
-					.filter((name) -> !described.contains(name))
-					.map(this.keys::key)
-					.toList();
-				return describe(further, before, limit)
-					.thenCompose((found) -> (found.size() < limit && names.size() >= max)
-							? search(within, 4 * max, all, found, limit) : CompletableFuture.completedStage(found));
-			});
+		return names(within, (int) Math.min(max, Integer.MAX_VALUE)).thenCompose((names) -> {
+			// The pattern matches only names that are longer than the first key.
+			Set<String> all = new TreeSet<>(names);
+			if (within != null) {
+				all.add(this.keys.lock(within));
+			}
+			all.addAll(described);
+			List<LockKey> further = all.stream()
+				.filter((name) -> !described.contains(name))
+				.map(this.keys::key)
+				.toList();
+			return describe(further, before, limit).thenCompose((found) -> (found.size() < limit && names.size() >= max)
+					? search(within, 4 * max, all, found, limit) : CompletableFuture.completedStage(found));
+		});
+	}
+
+	/** Finds the names of locks, also of those that are evicted and have a copy. */
+	private CompletionStage<Set<String>> names(@Nullable LockKey within, int max) {
+		CompletionStage<Set<String>> names = this.transport.keys(this.keys.locks(within), max).thenApply(HashSet::new);
+		String begin = (within != null) ? within.value() + ':' : "";
+		for (int bucket = 0; bucket < RedisKeys.BUCKETS && this.facts.copies() == Copies.NEEDED; bucket++) {
+			List<String> copies = List.of(this.keys.copies(bucket));
+			// One by one, because each script reads a whole bucket.
+			names = names.thenCompose((found) -> (found.size() >= max) ? CompletableFuture.completedStage(found)
+					: this.transport.list(LockScript.COPIED, copies, begin, Integer.toString(max)).thenApply((keys) -> {
+						keys.forEach((key) -> found.add(this.keys.lock(LockKey.parse((String) key))));
+						return found;
+					}));
+		}
+		return names;
 	}
 
 	/** Describes locks until enough have been found that have a holder or a waiter. */

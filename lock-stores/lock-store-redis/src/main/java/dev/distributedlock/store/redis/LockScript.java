@@ -54,6 +54,7 @@ import dev.distributedlock.store.AcquireCommand;
  * requests, limit, instance; its score is the server's time (µs) of the first attempt.
  * The notes are a hash that maps each channel to the time (µs) of the last attempt by one
  * of its places. A sharded channel has an exclamation mark before its name.
+ * {@code copying.lua} describes the copies that protect these records from eviction.
  * <p>
  * The format is 1. An instance that finds another format rejects the command.
  */
@@ -84,6 +85,10 @@ enum LockScript {
 	REVOKE("revoke a grant"),
 
 	COLOCATION("check that all locks are on one server"),
+
+	COPIED("list the locks"),
+
+	POLICY("look up the eviction policy"),
 
 	MARK("write a probe key"),
 

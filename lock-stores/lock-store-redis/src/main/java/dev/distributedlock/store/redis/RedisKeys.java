@@ -63,8 +63,8 @@ final class RedisKeys {
 		this.prefix = prefix;
 		for (int i = 0; i < BUCKETS; i++) {
 			String bucket = bucket(i);
-			this.names[i] = new String[] { bucket + ":lock:", bucket + ":token", bucket + ":queue:",
-					bucket + ":asked:" };
+			this.names[i] = new String[] { bucket + ":lock:", bucket + ":token", bucket + ":queue:", bucket + ":asked:",
+					bucket + ":copies" };
 		}
 	}
 
@@ -114,6 +114,31 @@ final class RedisKeys {
 
 	String asked(LockKey key) {
 		return all(key).get(3);
+	}
+
+	boolean isLock(String name) {
+		return name.startsWith(":lock:", bucketLength());
+	}
+
+	boolean isGate(String name) {
+		return name.length() == bucketLength() + ":gate".length() && name.endsWith(":gate");
+	}
+
+	private int bucketLength() {
+		return this.prefix.length() + ":{b00}".length();
+	}
+
+	String counter(int bucket) {
+		return this.names[bucket][1];
+	}
+
+	/** Returns the hash with the copies of the locks in a bucket. */
+	String copies(int bucket) {
+		return this.names[bucket][4];
+	}
+
+	static String copyOfGate(String gate) {
+		return gate + ":copy";
 	}
 
 	/** Returns the keys of a lock that only a probe acquires. */

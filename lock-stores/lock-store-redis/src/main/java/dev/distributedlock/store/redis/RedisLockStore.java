@@ -93,7 +93,8 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		this(transport, keys, recovery, new TimerThread("distributed-lock-redis-heartbeat"));
 	}
 
-	RedisLockStore(RedisTransport transport, RedisKeys keys, RecoveryOptions recovery, Timeline time) {
+	RedisLockStore(RedisTransport client, RedisKeys keys, RecoveryOptions recovery, Timeline time) {
+		RedisTransport transport = new CopyingTransport(client, keys, this.facts, time);
 		this.places = new QueuePositions(time);
 		this.releases = new RecentReleases(time);
 		this.traits = traits(transport);
@@ -104,7 +105,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 				Objects.requireNonNull(recovery, "'recovery' must not be null"), time);
 		this.batched = new BatchedScripts(this.recovery::send, transport.batches(), this.colocation, time);
 		this.renewals = new Renewals(keys, transport, this.recovery::send, this.colocation);
-		this.listing = new LockListing(keys, transport);
+		this.listing = new LockListing(keys, transport, this.facts);
 		this.followsMaster = !transport.isCluster() && transport.countsListeners().equals("0");
 		this.mustSubscribe = new AtomicBoolean(this.followsMaster);
 	}

@@ -18,15 +18,17 @@ package dev.distributedlock.store.redis;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Extracts the server details shown to operators from the INFO output. If the user lacks
- * the permission, INFO is requested only once, because each rejection adds an entry to
- * the server's ACL log.
+ * Extracts the eviction policy, and the server details shown to operators, from the INFO
+ * output. If the user lacks the permission, INFO is requested only once, because each
+ * rejection adds an entry to the server's ACL log.
  */
 final class ServerInfo {
 
@@ -39,17 +41,24 @@ final class ServerInfo {
 
 	private volatile boolean wanted = true;
 
+	private final AtomicReference<Copies> copies = new AtomicReference<>(Copies.UNKNOWN);
+
 	boolean wanted() {
 		return this.wanted;
+	}
+
+	Copies copies() {
+		return Objects.requireNonNull(this.copies.get());
 	}
 
 	Map<String, Object> read(List<Object> texts) {
 		if (texts.isEmpty()) {
 			this.wanted = false;
+			this.copies.set(Copies.NEEDED);
 			return Map.of();
 		}
 		Map<String, Object> details = new LinkedHashMap<>();
-		String policy = "noeviction";
+		String policy = "";
 		boolean bounded = false;
 		for (Object text : texts) {
 			for (String line : ((String) text).split("\r?\n")) {
@@ -68,19 +77,42 @@ final class ServerInfo {
 				}
 			}
 		}
-		if (!policy.equals("noeviction")) {
+		if (!policy.isEmpty() && !policy.equals("noeviction")) {
 			details.put("maxmemoryPolicy", policy);
-			warn(policy, bounded);
 		}
+		adopt(policy, bounded);
 		return details;
 	}
 
-	private void warn(String policy, boolean bounded) {
-		// every lock has an expiry, so the volatile policies may evict locks as well
-		if (bounded && this.warned.compareAndSet(false, true)) {
-			logger.warn("Redis may remove held locks when its memory is full (maxmemory-policy is '{}'): "
-					+ "set it to 'noeviction', or use a separate server for locks", policy);
+	private void adopt(String policy, boolean bounded) {
+		boolean evictsAnyKey = policy.startsWith("allkeys");
+		if (evictsAnyKey || policy.equals("noeviction")) {
+			this.copies.compareAndSet(Copies.UNKNOWN, Copies.USELESS);
 		}
+		else {
+			this.copies.set(Copies.NEEDED);
+		}
+		if (evictsAnyKey && bounded && this.warned.compareAndSet(false, true)) {
+			logger.warn("Redis may remove held locks when its memory is full (maxmemory-policy is '{}'): "
+					+ "set it to 'noeviction' or 'volatile-lru', or use a separate server for locks", policy);
+		}
+	}
+
+	/** Whether copies without an expiry protect the locks from eviction. */
+	enum Copies {
+
+		/** The server has not responded yet. */
+		UNKNOWN,
+
+		/** The server evicts nothing, or would evict the copies too. */
+		USELESS,
+
+		/**
+		 * A server has had a volatile policy, or does not tell. This is final: the copies
+		 * that exist must be deleted with their locks.
+		 */
+		NEEDED
+
 	}
 
 }

@@ -26,8 +26,8 @@
  * <li><b>Token</b>: {@code max(last + 1, server time in µs)}, kept in one counter for
  * each of 64 buckets. It therefore keeps rising when the counters are lost (restart
  * without persistence, {@code FLUSHALL}, failover), unless the clock was set back by more
- * than the duration of the outage. The counters are all that remains in Redis when no
- * instance is running.</li>
+ * than the duration of the outage. Without a {@code volatile-*} policy, the counters are
+ * all that remains in Redis when no instance is running.</li>
  * <li><b>Identity</b>: renewal and release identify a grant by owner and first token, so
  * a lost grant cannot be mistaken for a later one to the same owner.</li>
  * <li><b>Queue</b>: waiters are kept in a sorted set, ordered by the server's time of
@@ -37,11 +37,13 @@
  * <li><b>Recovery</b>: after a failover or a restart, nothing is granted until all
  * instances have reclaimed their locks, or a grace period has passed. A heartbeat keeps
  * each instance in a roster, from its first command until its store is closed.</li>
+ * <li><b>Eviction</b>: under a {@code volatile-*} policy, each lock has a copy without an
+ * expiry, from which the scripts restore it.</li>
  * </ul>
  * <b>Not guaranteed:</b> a lock can get a second holder if an instance stays with the old
  * master or reaches the new one too late, before the first heartbeat on a server that
- * starts from a very recent snapshot, if recovery is off, or with an eviction policy
- * other than {@code noeviction}. Then only the token tells the holders apart.
+ * starts from a very recent snapshot, if recovery is off, or with an {@code allkeys-*}
+ * eviction policy. Then only the token tells the holders apart.
  * <p>
  * <b>Layout</b> for a key prefix {@code lock}. The braces keep the keys of a lock on one
  * node of a cluster; the bucket is the CRC-32 of the key's UTF-8 form modulo 64.
@@ -58,6 +60,8 @@
  * lock:{b00}:gate:backup  the same value, for a gate that expires while the server stalls
  * lock:{b00}:roster       sorted set of instances, by the time of their last heartbeat
  * lock:{b00}:roster:version  changes with the members; all expire within a minute
+ * lock:{b07}:copies       hash of the copies of locks, with a volatile policy; does not expire
+ * lock:{b00}:gate:copy    likewise for the gate; the roster then does not expire either
  * lock:{b00}:probe        written and deleted by the probe
  * lock:{b00}:probe:&lt;id&gt;   written at startup, and deleted through the application's own client
  * lock:{b07}:probe:&lt;id&gt;   written and deleted by the check for shards, expires after 30 seconds
@@ -70,14 +74,15 @@
  * ACL SETUSER app on &gt;secret resetkeys ~lock:* resetchannels &amp;lock:* -&#64;all
  *   +evalsha +eval +script|load +get +getset +set +del +exists +zadd +zpopmin +zrange +zrem
  *   +hget +hset +hdel +hgetall
- *   +pexpire +pttl +time +publish +pubsub +subscribe +unsubscribe +ping +info
+ *   +pexpire +persist +pttl +time +publish +pubsub +subscribe +unsubscribe +ping +info
  * </pre>
  *
  * A database other than 0 also requires {@code +select}. Only with {@code +info}, a lost
  * gate is not mistaken for a restart, and the probe reports version and role, and warns
- * about an eviction policy that may evict locks. Grants that count only when replicas
- * have them need {@code +wait}. Listing all locks needs {@code +scan}. Sentinel and
- * clusters also need their topology commands; see the <a href=
+ * about an eviction policy that may evict locks. Without it, locks have copies under any
+ * policy. Grants that count only when replicas have them need {@code +wait}. Listing all
+ * locks needs {@code +scan}. Sentinel and clusters also need their topology commands; see
+ * the <a href=
  * "https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/reference/stores/redis.md#server">reference</a>.
  */
 @NullMarked

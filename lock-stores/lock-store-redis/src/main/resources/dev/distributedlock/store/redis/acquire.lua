@@ -5,24 +5,31 @@
 -- or empty. maxHolders: the limit. floor: the minimum for the first token of a new grant, or nothing.
 -- Returns 1, released, first token, last token, contested
 -- or 0, released, instance, token, held for in µs, remaining in ms, other holders, last token.
+-- include time
+-- include copies
 -- include gate
 local lock, counter, queue, notes = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 local owner, lease, instance, channel, tokens, key, trusted, previous, maxHolders, floor = unpack(ARGV)
 if recovering then
 	error('RECOVERING locks', 0)
 end
--- include time
 -- include holding
 local released = 0
-local held = redis.pcall('GET', lock)
+local held = redis.pcall('GET', lock) or copies and copies.restore(lock)
 if previous ~= '' and type(held) == 'string' and string.sub(held, 1, #previous) == previous then
 	redis.call('DEL', lock)
+	if copies then
+		copies.forget(lock)
+	end
 	held = false
 	released = 1
 end
 local now = time()
 if not held and maxHolders == '1' and redis.call('EXISTS', queue) == 0 then
-	local first, last = hold(owner, tokens, now, instance, lease, floor)
+	local first, last, record = hold(owner, tokens, now, instance, lease, floor)
+	if copies then
+		copies.keep(lock, owner, record, lease)
+	end
 	return {1, released, first, last, 0}
 end
 -- include state
@@ -56,6 +63,9 @@ else
 	end
 	if mine then
 		first, last = prolong(owner, mine, now, lease)
+		if copies then
+			copies.keep(lock, owner)
+		end
 		if released == 1 then
 			-- The released place goes to the queue.
 			grantFirst(now, key, trusted, owner)
@@ -63,6 +73,9 @@ else
 		return {1, released, first, last, redis.call('EXISTS', queue)}
 	elseif turn then
 		first, last = grant(owner, tokens, now, instance, lease, maxHolders, floor)
+		if copies then
+			copies.keep(lock, owner)
+		end
 		if queued then
 			redis.call('ZREM', queue, place)
 			grantFirst(now, key, trusted, '')
@@ -81,6 +94,9 @@ if single then
 	if holder == owner then
 		-- Always a write, for the same reasons as a renewal.
 		redis.call('PEXPIRE', lock, left < tonumber(lease) and lease or left)
+		if copies then
+			copies.keep(lock, owner, single)
+		end
 		return {1, released, first, last, redis.call('EXISTS', queue)}
 	end
 end

@@ -3,12 +3,13 @@
 -- Returns the number of holders; for each of them, in the order of their grants, instance, token,
 -- held for in µs, remaining in ms, other holders, limit; then the instances of the waiters, in the
 -- order of the queue.
+-- include time
+-- include copies
 local lock, queue = KEYS[1], KEYS[2]
 local most = tonumber(ARGV[1])
--- include time
 -- include state
 local now = time()
-local held = redis.pcall('GET', lock)
+local held = redis.pcall('GET', lock) or copies and copies.restore(lock)
 local answer = {0}
 if type(held) == 'string' then
 	local owner, first, last, since, instance = parse(held)

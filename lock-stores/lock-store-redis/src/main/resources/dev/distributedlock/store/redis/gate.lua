@@ -4,7 +4,7 @@
 local recovering = false
 if string.byte(ARGV[#ARGV]) == 1 then
 	local gate, epoch = table.remove(KEYS), string.sub(table.remove(ARGV), 2)
-	local state = redis.call('GET', gate)
+	local state = redis.call('GET', gate) or copies and copies.gate()
 	if state ~= epoch then
 		recovering = string.match(state or '', '^' .. epoch .. ' (%d+)')
 		if not recovering then

@@ -12,6 +12,8 @@
 -- Further arguments: the members that it knows, on request. With its name alone, an instance leaves.
 -- Returns the gate, the server's id ('-' without INFO), the version, the time, and the members if they
 -- may have changed; or 1 to request the members; or 0 if this server would replicate the gate.
+-- include time
+-- include copies
 local gate, roster, version, backup = unpack(KEYS)
 local me, seen, server, known, heard, reclaimed, paused, period, grace = unpack(ARGV, 1, 9)
 local FIRST_MEMBER, LEFT = 10, '1'
@@ -20,14 +22,33 @@ local FIRST_MEMBER, LEFT = 10, '1'
 local MAX_LISTED = '64'
 local UNLISTED = '- unlisted'
 
+local function readGate()
+	return redis.call('GET', gate) or copies and copies.gate()
+end
+
+-- A recovery would not wait for the members of an evicted roster.
+local function keepRoster()
+	if not copies or redis.call('PTTL', roster) >= 0 and type(redis.pcall('PERSIST', roster)) == 'table' then
+		redis.call('PEXPIRE', roster, '60000')
+	end
+	return 1
+end
+
+local function setGate(state, lease)
+	redis.call('SET', gate, state, 'PX', lease)
+	if copies then
+		copies.keepGate(state, lease)
+	end
+end
+
 -- Until a recovery has ended, a mark keeps other instances from bringing this member back.
 local function leave()
 	redis.call('DEL', version)
-	if tonumber(redis.call('GET', gate)) then
+	if tonumber(readGate()) then
 		return redis.call('ZREM', roster, me)
 	end
 	redis.call('ZADD', roster, LEFT, me)
-	return redis.call('PEXPIRE', roster, '60000')
+	return keepRoster()
 end
 
 if not seen then
@@ -38,7 +59,6 @@ redis.call('ZREM', roster, '')
 if not pcall(function() redis.set_repl(redis.REPL_NONE) redis.set_repl(redis.REPL_ALL) end) then
 	return 0
 end
--- include time
 
 local function parse(state)
 	return string.match(state or '', '^(%d+) ?(%d*)( ?%d*)$')
@@ -55,7 +75,7 @@ local function scoreOf(member)
 end
 
 local now = time()
-local state = redis.call('GET', gate)
+local state = readGate()
 local epoch, since, exposed = parse(state)
 local mine = parse(seen)
 local isNew = not mine or paused == '1'
@@ -214,13 +234,13 @@ end
 
 current = current or now
 state = since == '' and epoch or epoch .. ' ' .. since .. exposed
-redis.call('PEXPIRE', roster, '60000')
+keepRoster()
 redis.call('SET', version, current, 'PX', '60000')
 redis.call('SET', backup, state, 'PX', '60000')
-redis.call('SET', gate, 'copy', 'PX', '60000')
+setGate('copy', '60000')
 redis.set_repl(redis.REPL_NONE)
 -- Waiting instances poll the buckets in turn, which can take longer than the period.
-redis.call('SET', gate, state, 'PX', period + 4000 + (since == '' and 0 or grace))
+setGate(state, period + 4000 + (since == '' and 0 or grace))
 local answer = {state, id, current, now}
 for i, one in ipairs((current ~= known or state ~= seen or since ~= '') and listMembers() or {}) do
 	answer[#answer + 1] = one

@@ -1,11 +1,12 @@
 -- Looks up the holder of a lock.
 -- Returns nothing, or instance, token, held for in µs, remaining in ms, other holders, limit.
-local lock = KEYS[1]
 -- include time
+-- include copies
+local lock = KEYS[1]
 -- include state
 -- include reading
 local now = time()
-look(redis.pcall('GET', lock), now)
+look(redis.pcall('GET', lock) or copies and copies.restore(lock), now)
 if count == 0 then
 	return {}
 end

@@ -10,6 +10,9 @@ local function take(tokens, now, floor)
 	end
 	local last = string.format('%.0f', first + tokens - 1)
 	redis.call('SET', counter, last)
+	if copies then
+		copies.count(lock, given, last)
+	end
 	return first, last
 end
 local function hold(owner, tokens, now, instance, lease, floor)

@@ -2,8 +2,9 @@
 -- KEYS: those of each lock. ARGV: for each of them the arguments of 'take' or of 'release'; only those of
 -- 'release' begin with a grant, which ends with a line end.
 -- Returns for each lock the answer of that script, or the text of an error.
--- include gate
 -- include time
+-- include copies
+-- include gate
 local function take(KEYS, ARGV)
 	-- include take
 end

@@ -3,6 +3,8 @@
 -- replica, full memory, a missing command or permission, too few replicas) makes the probe fail.
 -- wanted: '1' to request facts about the server.
 -- Returns the texts of INFO that the user may read.
+-- include time
+-- include copies
 -- include gate
 local queue, wanted = KEYS[3], ARGV[1]
 local function take(KEYS, ARGV)
@@ -43,6 +45,12 @@ local function others()
 	end
 	do
 		-- include mark
+	end
+	do
+		-- include policy
+	end
+	do
+		-- include copied
 	end
 end
 local facts = {}

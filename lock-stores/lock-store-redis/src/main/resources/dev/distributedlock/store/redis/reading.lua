@@ -22,6 +22,9 @@ local function settle()
 		redis.pcall('HSET', lock, '', summary())
 	else
 		redis.call('DEL', lock)
+		if copies then
+			copies.forget(lock)
+		end
 		ends, front = math.huge, ''
 	end
 end

@@ -6,15 +6,16 @@
 -- nothing if it already counts as lost.
 -- Returns for each grant 1, or 0 if someone else has the lock or may have had it. A lock that fails does not
 -- affect the others.
--- include gate
 -- include time
+-- include copies
+-- include gate
 local function reclaim(lock, counter, owner, first, last, lease, instance, maxHolders, heldAt)
 	-- include holding
 	-- include state
 	-- include reading
 	-- include sharing
 	local now = time()
-	look(redis.pcall('GET', lock), now)
+	look(redis.pcall('GET', lock) or copies and copies.restore(lock), now)
 	-- A record in a later format may be a later claim.
 	if single then
 		parse(single)
@@ -38,6 +39,9 @@ local function reclaim(lock, counter, owner, first, last, lease, instance, maxHo
 		elseif present then
 			prolong(owner, record, now, lease)
 		end
+		if present and copies then
+			copies.keep(lock, owner)
+		end
 		if record or not admits(maxHolders) then
 			return present and 1 or 0
 		end
@@ -48,6 +52,10 @@ local function reclaim(lock, counter, owner, first, last, lease, instance, maxHo
 				return 0
 			end
 		end
+		local fields = copies and not single and redis.call('HGETALL', lock) or {}
+		for i = 1, #fields, 2 do
+			copies.forget(lock, fields[i])
+		end
 		redis.call('DEL', lock)
 		single, count, limits, limit, ends = false, 0, {}, math.huge, math.huge
 	else
@@ -55,8 +63,12 @@ local function reclaim(lock, counter, owner, first, last, lease, instance, maxHo
 	end
 	take = function()
 		-- Only if the clock is behind, and a fraction keeps the last token that this server has granted.
-		if math.max(issued() or 0, now - 1) < tonumber(last) then
+		local given = issued() or 0
+		if math.max(given, now - 1) < tonumber(last) then
 			redis.call('SET', counter, last .. string.format('.00%.0f', granted))
+			if copies then
+				copies.count(lock, given, last)
+			end
 		end
 		return first, last
 	end
@@ -64,6 +76,9 @@ local function reclaim(lock, counter, owner, first, last, lease, instance, maxHo
 	local since = recovering or now
 	local passed = maxHolders == '1' and 0 or math.ceil((now - since) / 1000)
 	grant(owner, '1', since, instance, string.format('%d', lease + passed), maxHolders)
+	if copies then
+		copies.keep(lock, owner)
+	end
 	return 1
 end
 -- A first write that a replica rejects, and that a full server accepts.

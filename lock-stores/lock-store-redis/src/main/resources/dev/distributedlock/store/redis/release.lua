@@ -4,19 +4,23 @@
 -- in the queue, or nothing if it is unknown.
 -- Returns 1, or 0 if the grant was not held. A failed grant to the queue must not undo the release;
 -- the waiting instances try again.
+-- include time
+-- include copies
 -- include gate
 local lock, queue, granted = KEYS[1], KEYS[3], ARGV[1]
-local held = redis.pcall('GET', lock)
+local held = redis.pcall('GET', lock) or copies and copies.restore(lock)
 local alone = type(held) == 'string' and string.sub(held, 1, #granted) == granted
 if alone then
 	redis.call('DEL', lock)
+	if copies then
+		copies.forget(lock)
+	end
 	if redis.call('EXISTS', queue) == 0 then
 		return 1
 	end
 end
 local counter, notes = KEYS[2], KEYS[4]
 local trusted, key, place = string.match(ARGV[2], '^(%d)\n([^\n]*)\n(.*)$')
--- include time
 -- include holding
 -- include state
 -- include places

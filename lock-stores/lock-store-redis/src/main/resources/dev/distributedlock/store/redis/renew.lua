@@ -4,11 +4,12 @@
 -- cannot be renewed does not affect the others.
 -- A master that was demoted may have an old lease. It refuses only writes, so a renewal that extends
 -- nothing needs one, too. WAIT also waits for nothing but writes.
--- include gate
 -- include time
+-- include copies
+-- include gate
 -- include missing
 local function renew(lock, grant, lease)
-	local held = redis.pcall('GET', lock)
+	local held = redis.pcall('GET', lock) or copies and copies.restore(lock)
 	local owner, token, mine
 	if type(held) == 'table' then
 		owner, token = string.match(grant, '^([^\n]*)\n(%d*)')
@@ -31,6 +32,9 @@ local function renew(lock, grant, lease)
 	end
 	local left = redis.call('PTTL', lock)
 	redis.call('PEXPIRE', lock, left < tonumber(lease) and lease or left)
+	if copies then
+		copies.keep(lock, owner, held, math.max(left, tonumber(lease)))
+	end
 	return 1
 end
 local answers = {}

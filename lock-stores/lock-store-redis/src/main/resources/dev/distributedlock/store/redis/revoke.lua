@@ -2,10 +2,11 @@
 -- token: one of the tokens of the grant. key: the lock's key, for messages. trusted: whether the
 -- number of listeners to a channel is reliable, as in 'acquire'.
 -- Returns 1, or 0 if no holder has a grant with that token.
+-- include time
+-- include copies
 -- include gate
 local lock, counter, queue, notes = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 local token, key, trusted = tonumber(ARGV[1]), ARGV[2], ARGV[3]
--- include time
 -- include holding
 -- include state
 -- include places
@@ -29,13 +30,16 @@ local function isOf(first, last)
 	return tonumber(first) <= token and token <= tonumber(last)
 end
 local now = time()
-local held = redis.pcall('GET', lock)
+local held = redis.pcall('GET', lock) or copies and copies.restore(lock)
 local revoked = false
 if type(held) == 'string' then
 	local owner, first, last = parse(held)
 	revoked = isOf(first, last)
 	if revoked then
 		redis.call('DEL', lock)
+		if copies then
+			copies.forget(lock)
+		end
 		held = false
 		tell(owner)
 	end

@@ -47,6 +47,9 @@ local function letGo(grant)
 		return false
 	end
 	redis.call('HDEL', lock, owner)
+	if copies then
+		copies.forget(lock, owner)
+	end
 	counted(-1, its)
 	settle()
 	return true

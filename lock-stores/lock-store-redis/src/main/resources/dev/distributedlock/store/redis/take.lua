@@ -5,14 +5,15 @@
 -- listeners is reliable; the lock's key. Each is a line. The rest is as in 'acquire'.
 -- Returns the first token, as a number, if the lock was free and has no queue, otherwise the same as
 -- 'acquire'.
+-- include time
+-- include copies
 -- include gate
 local lock, counter, queue = KEYS[1], KEYS[2], KEYS[3]
 local owner, lease, tokens, mark, waiting = ARGV[1], ARGV[2], ARGV[3], ARGV[4], ARGV[5]
 if recovering then
 	error('RECOVERING locks', 0)
 end
--- include time
-if redis.call('EXISTS', lock, queue) == 0 then
+if redis.call('EXISTS', lock, queue) == 0 and not (copies and copies.restore(lock)) then
 	local now = time()
 	local first, last = now, string.format('%.0f', now + tokens - 1)
 	-- The first write, because Redis checks for free memory only there.
@@ -29,7 +30,11 @@ if redis.call('EXISTS', lock, queue) == 0 then
 			redis.call('SET', counter, last)
 		end
 	end
-	redis.call('SET', lock, owner .. '\n' .. first .. '\n' .. last .. '\n' .. now .. '\n' .. mark, 'PX', lease)
+	local record = owner .. '\n' .. first .. '\n' .. last .. '\n' .. now .. '\n' .. mark
+	redis.call('SET', lock, record, 'PX', lease)
+	if copies then
+		copies.count(lock, given, last, record, lease)
+	end
 	return first + 0
 end
 local instance = string.match(mark, '^\n([^\n]*)')

@@ -107,11 +107,14 @@ public final class FreeLocks {
 		config.useSingleServer();
 		String take = LockScript.TAKE.sha1();
 		String heartbeat = LockScript.HEARTBEAT.sha1();
+		String policy = LockScript.POLICY.sha1();
 		String epoch = "1798236000000000";
 		RScript scripts = proxy(RScript.class,
-				(self, method, arguments) -> new CompletableFutureWrapper<Object>(
-						take.equals(arguments[1]) ? (Object) 1_798_236_000_123_456L
-								: heartbeat.equals(arguments[1]) ? List.of(epoch, "-", epoch, epoch) : 1L));
+				(self, method,
+						arguments) -> new CompletableFutureWrapper<Object>(take.equals(arguments[1])
+								? (Object) 1_798_236_000_123_456L
+								: heartbeat.equals(arguments[1]) ? List.of(epoch, "-", epoch, epoch)
+										: policy.equals(arguments[1]) ? List.of("maxmemory_policy:noeviction") : 1L));
 		RTopic topic = proxy(RTopic.class, (self, method, arguments) -> method.getName().equals("getChannelNames")
 				? List.of("lock:grants:4480d815-d90e-4809-88df-a875633d3c94") : new CompletableFutureWrapper<>(1));
 		return proxy(RedissonClient.class, (self, method, arguments) -> switch (method.getName()) {

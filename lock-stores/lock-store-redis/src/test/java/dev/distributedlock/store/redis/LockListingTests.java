@@ -49,7 +49,8 @@ class LockListingTests {
 		this.ended = ended;
 		RedisTransport transport = (RedisTransport) Proxy.newProxyInstance(getClass().getClassLoader(),
 				new Class<?>[] { RedisTransport.class }, (proxy, method, arguments) -> answer(method, arguments));
-		assertThat(new LockListing(this.keys, transport).list(null, limit).toCompletableFuture().join())
+		assertThat(
+				new LockListing(this.keys, transport, new ServerInfo()).list(null, limit).toCompletableFuture().join())
 			.hasSize(Math.min(limit, HELD))
 			.allSatisfy((lock) -> assertThat(lock.waiters()).containsExactly("instance"));
 		assertThat(this.described).doesNotHaveDuplicates();

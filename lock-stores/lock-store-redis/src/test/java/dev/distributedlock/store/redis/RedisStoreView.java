@@ -62,9 +62,17 @@ final class RedisStoreView implements StoreView {
 	@Override
 	public Set<String> entries() {
 		Set<String> names = all();
-		names.removeIf((name) -> name.matches(".*:\\{b[0-6][0-9]}:(token|gate|gate:backup|roster|roster:version)")
-				|| isNotes(name));
+		names.removeIf(
+				(name) -> name.matches(".*:\\{b[0-6][0-9]}:(token|gate|gate:backup|gate:copy|roster|roster:version)")
+						|| isNotes(name) || isWithoutValidCopies(name));
 		return names;
+	}
+
+	/** Such a hash stays, and keeps the copies of expired locks until a later grant. */
+	private boolean isWithoutValidCopies(String name) {
+		return name.matches(".*:\\{b[0-6][0-9]}:copies") && this.servers.stream()
+			.filter((server) -> remaining(server, name) != -2)
+			.allMatch((server) -> List.of().equals(server.send("EVAL", LockScript.COPIED.text(), "1", name, "", "1")));
 	}
 
 	/** They may remain for three seconds. */

@@ -464,8 +464,11 @@ class RedissonLockStoreFaultIntegrationTests {
 		assertThat(output).doesNotContain("maxmemory-policy");
 		this.server.send("CONFIG", "SET", "maxmemory", "100mb");
 		this.server.send("CONFIG", "SET", "maxmemory-policy", "volatile-lru");
-		get(this.store.probe());
 		assertThat(get(this.store.probe())).containsEntry("maxmemoryPolicy", "volatile-lru");
+		assertThat(output).doesNotContain("maxmemory-policy");
+		this.server.send("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
+		get(this.store.probe());
+		assertThat(get(this.store.probe())).containsEntry("maxmemoryPolicy", "allkeys-lru");
 		assertThat(output.getAll().split("Redis may remove held locks")).hasSize(2);
 	}
 

@@ -106,6 +106,21 @@ class StoredFormatIntegrationTests {
 	}
 
 	@Test
+	void sampleOfCopiesIsWrittenInTheSameWay() {
+		this.server.send("CONFIG", "SET", "maxmemory-policy", "volatile-lru");
+		attempt(EXCLUSIVE, "holder", 1);
+		attempt(SHARED, "reader", 5);
+		assertThat(new RedisStoreView(this.server, "lock").all()).filteredOn((key) -> key.contains(":cop"))
+			.map(this::command)
+			.as(FORMAT_IS_FIXED)
+			.containsExactlyInAnyOrder(List.of("SET", "lock:{b00}:gate:copy", "TIME\nEPOCH"),
+					List.of("HSET", "lock:{b09}:copies", "", "TIME\n0\nTIME", "lock:{b09}:lock:orders:ä/1",
+							"TIME\nTIME\nholder\nTIME\nTIME\nTIME\n\npod ä\n1"),
+					List.of("HSET", "lock:{b05}:copies", "", "TIME\n0\nTIME", "lock:{b05}:lock:reports", "TIME\nTIME\n",
+							"lock:{b05}:lock:reports\nreader", "TIME\nTIME\nTIME\nTIME\nTIME\nTIME\n5\npod ä"));
+	}
+
+	@Test
 	void sampleIsRead() {
 		long time = (System.currentTimeMillis() + 300_000) * 1_000;
 		Stream.concat(LOCKS.stream(), RECOVERY.stream())

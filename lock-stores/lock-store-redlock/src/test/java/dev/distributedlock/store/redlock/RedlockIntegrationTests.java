@@ -132,6 +132,32 @@ class RedlockIntegrationTests {
 	}
 
 	@Test
+	void lockSurvivesItsEvictionFromAllServers() {
+		configure("maxmemory-policy", "volatile-lru");
+		Instance one = instance("one");
+		Instance two = instance("two");
+		LockRequest request = LockRequest.of("orders", 42).waitTime(Duration.ZERO);
+		try (LockLease lease = one.registry.acquire(request)) {
+			one.stores.forEach((store) -> awaitHolder(store, lease.key(), Optional::isPresent));
+			configure("maxmemory", "1");
+			for (int i = 0; i < 5; i++) {
+				RedisServer server = this.servers.get(i);
+				await().atMost(PATIENCE).until(() -> List.of().equals(server.send("KEYS", "*}:lock:*")));
+			}
+			configure("maxmemory", "0");
+			assertThat(two.registry.tryAcquire(request)).isEmpty();
+			lease.extend(Duration.ofMinutes(1));
+		}
+		two.registry.acquire(request.waitTime(PATIENCE)).close();
+	}
+
+	private void configure(String name, String value) {
+		for (int i = 0; i < 5; i++) {
+			this.servers.get(i).send("CONFIG", "SET", name, value);
+		}
+	}
+
+	@Test
 	void nothingIsGrantedWithoutAMajority() {
 		Instance one = instance("one");
 		LockKey key = LockKey.of("orders", 42);

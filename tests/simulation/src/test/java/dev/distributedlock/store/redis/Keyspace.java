@@ -52,6 +52,10 @@ final class Keyspace {
 		this.entries.compute(key, (name, old) -> (entry != null) ? entry.copy() : null);
 	}
 
+	void remove(String key) {
+		this.entries.remove(key);
+	}
+
 	List<String> keys() {
 		return List.copyOf(this.entries.keySet()).stream().filter((key) -> entry(key) != null).toList();
 	}
@@ -82,6 +86,7 @@ final class Keyspace {
 			case "EXISTS" -> command.stream().skip(1).filter((one) -> entry(one) != null).count();
 			case "DEL" -> expire(key, 0);
 			case "PEXPIRE" -> expire(key, Long.parseLong(arguments.get(0)));
+			case "PERSIST" -> persist(key);
 			case "PTTL" -> timeToLive(key);
 			case "GET" -> get(key, String.class);
 			case "SET" -> set(key, arguments, "OK");
@@ -138,6 +143,12 @@ final class Keyspace {
 		}
 		this.entries.put(key, new Entry(value, (ttl > 0) ? this.millis.getAsLong() + ttl : 0));
 		return 1;
+	}
+
+	private long persist(String key) {
+		long changed = (timeToLive(key) >= 0) ? 1 : 0;
+		this.entries.computeIfPresent(key, (name, entry) -> new Entry(entry.value, NEVER));
+		return changed;
 	}
 
 	private static long setFields(Map<String, String> hash, List<String> arguments) {

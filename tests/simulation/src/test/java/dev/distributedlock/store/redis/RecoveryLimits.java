@@ -154,7 +154,7 @@ final class RecoveryLimits {
 	}
 
 	boolean hasGate() {
-		return this.master.data.value(this.gate) != null;
+		return this.master.expected(this.gate).value(this.gate) != null;
 	}
 
 	boolean hasStartedWithAGate() {
@@ -167,7 +167,7 @@ final class RecoveryLimits {
 
 	/** Returns whether the master grants locks, and must have those of all instances. */
 	boolean isSettled() {
-		return this.awaited.isEmpty() && this.master.data.value(this.gate) instanceof String state
+		return this.awaited.isEmpty() && this.master.expected(this.gate).value(this.gate) instanceof String state
 				&& state.indexOf(' ') < 0 && !state.equals("copy");
 	}
 

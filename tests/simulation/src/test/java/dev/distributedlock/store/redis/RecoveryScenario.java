@@ -122,8 +122,8 @@ abstract class RecoveryScenario {
 	}
 
 	final String gate() {
-		return String.valueOf(master().data
-			.value(SimulatedRedis.KEYS.roster(RedisKeys.bucket(KEY) % this.fleet.redis.topology.rosters()).get(0)));
+		String name = SimulatedRedis.KEYS.roster(RedisKeys.bucket(KEY) % this.fleet.redis.topology.rosters()).get(0);
+		return String.valueOf(master().expected(name).value(name));
 	}
 
 	final boolean isRecovering() {

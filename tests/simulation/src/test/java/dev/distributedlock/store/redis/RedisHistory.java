@@ -40,6 +40,9 @@ final class RedisHistory {
 	 *
 	 * Only one history in three has faults that are long enough to miss the grace period.
 	 * Otherwise the limits of the recovery would excuse too much.
+	 *
+	 * In a history with evictions, the servers are full at times. Half of these begin in a
+	 * rolling deployment, whose outdated instances are replaced after the first failover.
 	 */
 
 	private static final long MS = VirtualTime.MS;
@@ -59,6 +62,8 @@ final class RedisHistory {
 
 	private boolean chaos = true;
 
+	private boolean evicts;
+
 	RedisHistory(long seed) {
 		this.fleet = new SimulatedFleet(seed, Topology.values()[(int) (seed % 3)]);
 		this.time = this.fleet.time;
@@ -71,14 +76,26 @@ final class RedisHistory {
 		return new RedisHistory(seed).run();
 	}
 
+	RedisHistory withEvictions() {
+		this.evicts = true;
+		this.redis.evictions.sparesRecovery = oneIn(2);
+		IntStream.range(0, this.redis.topology.shards())
+			.forEach((shard) -> this.redis.master(shard).policy = "volatile-lru");
+		return this;
+	}
+
 	Verdict run() {
 		HistoryChecks checks = this.fleet.checks;
 		deploy();
+		fillMemory();
 		inspect();
 		disturb();
 		for (int i = 0; i < 3; i++) {
 			replaceMaster(this.random.nextInt(this.redis.topology.shards()));
 			this.fleet.run(this.random.nextInt(oneIn(3) ? 1_000 : 14_000));
+			if (i == 0 && this.redis.evictions.sparesRecovery) {
+				completeDeployment();
+			}
 		}
 		this.chaos = false;
 		this.fleet.nodes().forEach((node) -> node.lossy(0));
@@ -108,7 +125,7 @@ final class RedisHistory {
 	}
 
 	private void deploy() {
-		boolean allowsInfo = !oneIn(5);
+		boolean allowsInfo = !oneIn(5) || this.redis.evictions.sparesRecovery;
 		IntStream.range(0, this.redis.topology.shards())
 			.forEach((shard) -> this.redis.master(shard).allowsInfo = allowsInfo);
 		// Some locks share a bucket, and with it a token counter.
@@ -118,12 +135,26 @@ final class RedisHistory {
 			.limit(2 + this.random.nextLong(5))
 			.forEach(this.fleet.keys::add);
 		for (int i = 2 + this.random.nextInt(3); i > 0; i--) {
-			this.fleet.start();
+			this.fleet.start().outdated = this.redis.evictions.sparesRecovery && i % 2 == 0;
 			this.fleet.run(this.random.nextInt(1_000));
 		}
 		this.fleet.run(this.redis.topology.period() / MS);
 		this.fleet.nodes().forEach(SimulatedNode::work);
 		this.fleet.run(1_000);
+	}
+
+	private void fillMemory() {
+		if (this.evicts) {
+			this.time.after(this.random.nextInt(8_000) * MS, this::fillMemory);
+			this.redis.evictions.pressure = oneIn(3) ? 1 : oneIn(3) ? 0 : this.random.nextDouble() * 0.3;
+		}
+	}
+
+	private void completeDeployment() {
+		this.fleet.instances()
+			.stream()
+			.filter((instance) -> instance.outdated)
+			.forEach((instance) -> replace(instance, this.fleet::stop));
 	}
 
 	private void replaceMaster(int shard) {

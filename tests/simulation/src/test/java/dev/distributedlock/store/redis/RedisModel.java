@@ -43,6 +43,9 @@ final class RedisModel {
 	/** What replicas have instead of the values that were not replicated. */
 	private final Keyspace replicated = new Keyspace(this::millis);
 
+	/** The keys that were evicted, until a script should have restored them. */
+	private final Keyspace evicted = new Keyspace(this::millis);
+
 	private final VirtualTime time;
 
 	private final String id;
@@ -53,6 +56,8 @@ final class RedisModel {
 	long skew;
 
 	boolean allowsInfo = true;
+
+	String policy = "noeviction";
 
 	private boolean running;
 
@@ -77,9 +82,13 @@ final class RedisModel {
 	RedisModel successor(Origin from) {
 		RedisModel next = (from == Origin.EMPTY) ? new RedisModel(this.time)
 				: new RedisModel(this.time, from, this.data, this.id);
-		if (from == Origin.REPLICA) {
-			this.replicated.keys().forEach((key) -> next.data.copyFrom(this.replicated, key));
+		if (from != Origin.EMPTY) {
+			this.evicted.keys().forEach((key) -> next.evicted.copyFrom(this.evicted, key));
 		}
+		if (from == Origin.REPLICA) {
+			this.replicated.keys().forEach((key) -> next.expected(key).copyFrom(this.replicated, key));
+		}
+		next.policy = this.policy;
 		next.allowsInfo = this.allowsInfo;
 		return next;
 	}
@@ -103,6 +112,28 @@ final class RedisModel {
 
 	private long millis() {
 		return micros() / 1000;
+	}
+
+	/** Evicts a key if it has an expiry, as the volatile policies do. */
+	void evict(String key) {
+		if (this.data.timeToLive(key) >= 0) {
+			this.evicted.copyFrom(this.data, key);
+			this.data.remove(key);
+		}
+	}
+
+	boolean isEvicted(String key) {
+		return this.data.value(key) == null && this.evicted.value(key) != null;
+	}
+
+	/** From now on, an evicted key counts as lost unless the server has it again. */
+	void expectRestored(String key) {
+		this.evicted.remove(key);
+	}
+
+	/** Returns the data in which a key is, or would be without an eviction. */
+	Keyspace expected(String key) {
+		return isEvicted(key) ? this.evicted : this.data;
 	}
 
 	/** Returns the number of commands so far, plus the elements of their replies. */
@@ -132,7 +163,8 @@ final class RedisModel {
 		}
 		return "master_replid:" + this.id + "\nmaster_replid2:" + this.previousId + "\nsecond_repl_offset:"
 				+ (this.origin.isPromotion() ? 1 : -1) + "\nuptime_in_seconds:"
-				+ (this.time.now() / 1_000_000_000 - this.startedAt / 1_000_000_000);
+				+ (this.time.now() / 1_000_000_000 - this.startedAt / 1_000_000_000) + "\nmaxmemory_policy:"
+				+ this.policy;
 	}
 
 	private List<?> channels(String subcommand, String channel) {
@@ -154,7 +186,7 @@ final class RedisModel {
 
 	/** Returns the owners that hold a lock. */
 	List<String> holders(String lock) {
-		Object value = this.data.value(lock);
+		Object value = expected(lock).value(lock);
 		if (value instanceof Keyspace.Hash hash) {
 			return hash.fields()
 				.entrySet()

@@ -85,13 +85,19 @@ class RedisModelIntegrationTests extends RecoveryScenario {
 
 	@Test
 	void scriptsDoTheSame() {
-		compare(LongStream.of(0));
+		compare(Stream.of(new RedisHistory(0)));
+	}
+
+	@Test
+	@Tag("proof")
+	void scriptsDoTheSameWithEvictions() {
+		compare(LongStream.range(0, 3).mapToObj((seed) -> new RedisHistory(seed).withEvictions()));
 	}
 
 	@Test
 	@Tag("proof")
 	void scriptsDoTheSameInMoreHistories() {
-		compare(LongStream.range(1, 13));
+		compare(LongStream.range(1, 13).mapToObj(RedisHistory::new));
 	}
 
 	@Test
@@ -108,10 +114,9 @@ class RedisModelIntegrationTests extends RecoveryScenario {
 		}
 	}
 
-	private void compare(LongStream seeds) {
+	private void compare(Stream<RedisHistory> histories) {
 		try (RedisServer server = RedisServer.start(); RespClient real = server.client()) {
-			seeds.forEach((seed) -> {
-				RedisHistory history = new RedisHistory(seed);
+			histories.forEach((history) -> {
 				history.fleet.redis.interpreter = (model, call) -> runOnBoth(model, real, call);
 				assertThat(history.run().violations()).isEmpty();
 			});

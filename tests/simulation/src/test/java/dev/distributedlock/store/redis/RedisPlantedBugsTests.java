@@ -42,7 +42,8 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 class RedisPlantedBugsTests {
 
 	private static final List<Class<?>> TESTS = List.of(SimulatedReclaimTests.class, SimulatedHeartbeatTests.class,
-			SimulatedLossTests.class, SimulatedLargeFleetTests.class, RedisSimulatorTests.class);
+			SimulatedLossTests.class, SimulatedEvictionTests.class, SimulatedLargeFleetTests.class,
+			RedisSimulatorTests.class);
 
 	@Tag("proof")
 	@ParameterizedTest(name = "{0}")

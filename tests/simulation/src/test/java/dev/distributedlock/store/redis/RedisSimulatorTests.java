@@ -16,6 +16,7 @@
 package dev.distributedlock.store.redis;
 
 import java.util.List;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 import dev.distributedlock.engine.ChangedEngine;
@@ -53,6 +54,24 @@ class RedisSimulatorTests extends RecoveryScenario {
 	}
 
 	@Test
+	void guaranteesHoldWithEvictions() {
+		Long seed = Long.getLong("simulation.seed");
+		simulate((seed != null) ? LongStream.of(seed) : LongStream.range(0, 12), RedisSimulatorTests::withEvictions);
+	}
+
+	@Test
+	@Tag("proof")
+	void guaranteesHoldWithEvictionsInALongRun() {
+		List<Verdict> verdicts = simulate(LongStream.range(0, 300), RedisSimulatorTests::withEvictions);
+		assertThat(verdicts.stream().mapToInt(Verdict::excused).sum())
+			.isLessThan(verdicts.stream().mapToInt(Verdict::sections).sum() / 4);
+	}
+
+	private static Verdict withEvictions(long seed) {
+		return new RedisHistory(seed).withEvictions().run();
+	}
+
+	@Test
 	void guaranteesHoldWhileTheFleetCrossesTheLimitOfTheList() throws Exception {
 		simulateWithLimit(3, 8);
 	}
@@ -84,8 +103,12 @@ class RedisSimulatorTests extends RecoveryScenario {
 	}
 
 	static List<Verdict> simulate(LongStream seeds) {
+		return simulate(seeds, RedisHistory::run);
+	}
+
+	private static List<Verdict> simulate(LongStream seeds, LongFunction<Verdict> history) {
 		return seeds.parallel().mapToObj((seed) -> {
-			Verdict verdict = RedisHistory.run(seed);
+			Verdict verdict = history.apply(seed);
 			assertThat(verdict.violations()).as("seed %d", seed).isEmpty();
 			return verdict;
 		}).toList();

@@ -59,6 +59,9 @@ final class SimulatedClient implements RedisTransport {
 	/** Lets a test change a call, or keep it from being sent. */
 	Function<ScriptCall, @Nullable ScriptCall> interceptor = (call) -> call;
 
+	/** Whether it acts like a version that does nothing about evictions. */
+	boolean outdated;
+
 	SimulatedClient(SimulatedRedis redis, SimulatedNode node, SimulatedNetwork network, RedisModel[] masters) {
 		this.redis = redis;
 		this.node = node;
@@ -108,6 +111,11 @@ final class SimulatedClient implements RedisTransport {
 		if (call.script() == LockScript.COLOCATION && call.keys().size() == 1) {
 			// Single lost samples would look like a proxy with a failed shard, for which
 			// recovery is off.
+			Runnable ignored = this.node.after(VirtualTime.MS, () -> respond(call, command.get()));
+			return;
+		}
+		if (call.script() == LockScript.POLICY && master.policy.equals("noeviction")) {
+			// Uses no random numbers, so the seeds that tests name keep their histories.
 			Runnable ignored = this.node.after(VirtualTime.MS, () -> respond(call, command.get()));
 			return;
 		}

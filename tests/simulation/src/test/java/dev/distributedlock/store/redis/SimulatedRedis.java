@@ -60,6 +60,8 @@ final class SimulatedRedis implements StoreUnderTest {
 
 	final VirtualTime time;
 
+	final Evictions evictions;
+
 	private final RedisModel[] masters;
 
 	private final List<RecoveryLimits> rosters;
@@ -80,6 +82,7 @@ final class SimulatedRedis implements StoreUnderTest {
 		this.time = time;
 		this.topology = topology;
 		this.checks = new HistoryChecks(time, this, /* errors= */ false);
+		this.evictions = new Evictions(time, this.checks, (bucket) -> this.lastFaults[bucket] = time.now());
 		this.masters = Stream.generate(() -> new RedisModel(time)).limit(topology.shards()).toArray(RedisModel[]::new);
 		Stream.of(this.masters).forEach(RedisModel::start);
 		this.rosters = IntStream.range(0, topology.rosters())
@@ -132,10 +135,13 @@ final class SimulatedRedis implements StoreUnderTest {
 	 */
 	Object execute(SimulatedClient client, RedisModel server, ScriptCall call, long timeout) {
 		RecoveryLimits roster = roster(bucket(call));
-		List<String> locks = call.keys().stream().filter(SimulatedRedis::isLock).toList();
+		List<String> locks = call.keys()
+			.stream()
+			.filter((key) -> isLock(key) && call.script() != LockScript.POLICY)
+			.toList();
 		boolean hadGate = roster.hasGate();
 		locks.forEach((lock) -> checkLimits(server, lock));
-		Object reply = this.interpreter.apply(server, call);
+		Object reply = this.evictions.run(client, server, call, locks, () -> this.interpreter.apply(server, call));
 		record(client, server, call, reply);
 		for (String lock : locks) {
 			this.lastHolders.put(List.of(server, lock), server.holders(lock));
@@ -146,7 +152,7 @@ final class SimulatedRedis implements StoreUnderTest {
 					.stream()
 					.filter(List.of(call.arguments())::contains)
 					.forEach((owner) -> this.checks.allowUntilExpiry(owner,
-							server.data.timeToLive(lock) * VirtualTime.MS));
+							server.expected(lock).timeToLive(lock) * VirtualTime.MS));
 			}
 		}
 		if (call.script() == LockScript.HEARTBEAT && reply instanceof List<?> parts
@@ -251,7 +257,8 @@ final class SimulatedRedis implements StoreUnderTest {
 
 	@Override
 	public long remaining(LockKey key) {
-		return isSettled(key) ? master(RedisKeys.bucket(key)).data.timeToLive(KEYS.lock(key)) * VirtualTime.MS
+		String lock = KEYS.lock(key);
+		return isSettled(key) ? master(RedisKeys.bucket(key)).expected(lock).timeToLive(lock) * VirtualTime.MS
 				: Long.MAX_VALUE / 2;
 	}
 

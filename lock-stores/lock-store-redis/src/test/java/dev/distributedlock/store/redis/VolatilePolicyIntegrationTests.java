@@ -1,0 +1,49 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+
+package dev.distributedlock.store.redis;
+
+import dev.distributedlock.testsupport.RedisServer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * The contract on a server for which the scripts keep copies of the locks.
+ */
+@Tag("merge")
+class VolatilePolicyIntegrationTests extends RedissonLockStoreContract {
+
+	private static RedisStand stand;
+
+	VolatilePolicyIntegrationTests() {
+		super(stand);
+	}
+
+	@BeforeAll
+	static void connect() {
+		RedisServer server = RedisServer.start("--maxmemory-policy", "volatile-lru");
+		stand = RedisStand.on(server, server);
+	}
+
+	@AfterAll
+	static void disconnect() throws Exception {
+		if (stand != null) {
+			stand.close();
+		}
+	}
+
+}
