@@ -155,16 +155,17 @@ final class Colocation {
 	}
 
 	/**
-	 * The first key is on its own shard in any case. If it is missing after the others, a
-	 * failover, a restart or an eviction has lost the keys.
+	 * A key that belongs to another shard is still beside the first one. If none is, a
+	 * failover, a restart or an eviction has lost the missing keys.
 	 */
 	private CompletionStage<Scope> find(List<String> samples) {
 		CompletionStage<Boolean> all = CompletableFuture.completedStage(true);
 		for (String sample : samples.subList(1, samples.size())) {
 			all = all.thenCombine(this.transport.test(LockScript.COLOCATION, List.of(sample)), Boolean::logicalAnd);
 		}
-		return all.thenCompose((together) -> this.transport.test(LockScript.COLOCATION, samples.subList(0, 1))
-			.thenApply((kept) -> together ? Scope.ALL : kept ? Scope.LOCK : Scope.UNKNOWN));
+		return all.thenCompose((together) -> this.transport
+			.list(LockScript.COLOCATION, together ? samples.subList(0, 1) : samples)
+			.thenApply((deleted) -> together ? Scope.ALL : ((Long) deleted.get(0) > 1) ? Scope.LOCK : Scope.UNKNOWN));
 	}
 
 	/** Records the result of a check, or that the server has rejected a batch. */

@@ -1,8 +1,12 @@
 -- Tests whether keys are on the same server. With an argument, creates all keys on the server of the
--- first one. Without, deletes a key on its own server.
--- Returns 1, or 0 if the key to delete did not exist.
+-- first one. Without, deletes the keys there.
+-- Returns 1, or the number of deleted keys.
 if not ARGV[1] then
-	return redis.call('DEL', KEYS[1])
+	local deleted = 0
+	for i = 1, #KEYS do
+		deleted = deleted + redis.call('DEL', KEYS[i])
+	end
+	return deleted
 end
 for i = 1, #KEYS do
 	redis.call('SET', KEYS[i], '1', 'PX', ARGV[1])

@@ -17,6 +17,7 @@
 package dev.distributedlock.store.redis;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -126,6 +127,22 @@ class SimulatedEvictionTests extends RecoveryScenario {
 		run(2_000);
 		assertThat(renew(this.first, "holder", grant)).isTrue();
 		assertThat(isRecovering()).isFalse();
+	}
+
+	@Test
+	void evictedSampleIsNotMistakenForAnotherShard() {
+		this.third = this.fleet.start();
+		List<String> evicted = new ArrayList<>();
+		this.third.interceptor = (call) -> {
+			if (call.script() == LockScript.COLOCATION && call.keys().size() == 1 && evicted.isEmpty()) {
+				evicted.addAll(call.keys());
+				evicted.forEach(master()::evict);
+			}
+			return call;
+		};
+		run(1_500);
+		assertThat(evicted).isNotEmpty();
+		assertThat(this.third.store.recovery().describe()).isEqualTo("on");
 	}
 
 	@Test
