@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 
 import dev.distributedlock.Ticker;
 import dev.distributedlock.store.LockStore.Subscription;
@@ -47,22 +46,22 @@ final class CopyingTransport implements RedisTransport {
 
 	private final Ticker clock;
 
-	private final AtomicLong lookedUpAt;
+	private volatile long lookupDueAt;
 
 	CopyingTransport(RedisTransport delegate, RedisKeys keys, ServerInfo facts, Ticker clock) {
 		this.delegate = delegate;
 		this.keys = keys;
 		this.facts = facts;
 		this.clock = clock;
-		this.lookedUpAt = new AtomicLong(clock.nanos() - LOOKUP_NANOS);
+		this.lookupDueAt = clock.nanos();
 	}
 
 	@Override
 	public void send(ScriptCall call) {
 		Copies copies = this.facts.copies();
 		this.delegate.send((copies == Copies.USELESS) ? call : withCopies(call, copies));
-		if (copies != Copies.NEEDED) {
-			lookUpPolicyIfDue(call.keys().get(0), copies);
+		if (copies != Copies.NEEDED && this.clock.nanos() - this.lookupDueAt >= 0) {
+			lookUpPolicy(call.keys().get(0), copies);
 		}
 	}
 
@@ -94,18 +93,22 @@ final class CopyingTransport implements RedisTransport {
 	}
 
 	/** An operator can change the policy, and a new master can have another one. */
-	private void lookUpPolicyIfDue(String key, Copies copies) {
-		long now = this.clock.nanos();
-		long last = this.lookedUpAt.get();
-		if (now - last < LOOKUP_NANOS) {
-			return;
-		}
+	private void lookUpPolicy(String key, Copies copies) {
 		// A probe reads the policy itself, and an idle instance does not need it again.
 		boolean wanted = this.keys.isLock(key) || (copies == Copies.UNKNOWN && this.keys.isGate(key));
-		if (wanted && this.lookedUpAt.compareAndSet(last, now)) {
+		if (wanted && claimLookup()) {
 			CompletionStage<?> ignored = this.delegate.list(LockScript.POLICY, List.of(key))
 				.thenAccept(this.facts::read);
 		}
+	}
+
+	private synchronized boolean claimLookup() {
+		long now = this.clock.nanos();
+		boolean due = now - this.lookupDueAt >= 0;
+		if (due) {
+			this.lookupDueAt = now + LOOKUP_NANOS;
+		}
+		return due;
 	}
 
 	@Override

@@ -89,6 +89,8 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 
 	private volatile Map.@Nullable Entry<String, String> mark;
 
+	private volatile Map.@Nullable Entry<Duration, String> lease;
+
 	RedisLockStore(RedisTransport transport, RedisKeys keys, RecoveryOptions recovery) {
 		this(transport, keys, recovery, new TimerThread("distributed-lock-redis-heartbeat"));
 	}
@@ -157,8 +159,8 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 
 	private CompletionStage<AcquireResult> take(AcquireCommand command, Recorder<AcquireResult> recorder) {
 		String channel = channel(command);
-		String[] arguments = { command.owner(), millis(command.lease()), Integer.toString(command.tokens()),
-				mark(command), channel + '\n' + countsListeners() + '\n' + command.key().value() };
+		String[] arguments = { command.owner(), lease(command), Integer.toString(command.tokens()), mark(command),
+				channel + '\n' + countsListeners() + '\n' + command.key().value() };
 		List<String> names = keys(command.key());
 		Membership membership = this.recovery.of(command.key());
 		membership.expect(command);
@@ -169,6 +171,16 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 						? new AcquireResult.Acquired(token, token + command.tokens() - 1) : result(reply),
 				recorder)
 			.send();
+	}
+
+	/** Returns the lease as an argument, which rarely differs from the previous one. */
+	private String lease(AcquireCommand command) {
+		Map.Entry<Duration, String> known = this.lease;
+		if (known == null || !known.getKey().equals(command.lease())) {
+			known = Map.entry(command.lease(), millis(command.lease()));
+			this.lease = known;
+		}
+		return known.getValue();
 	}
 
 	/** Returns the end of a lock's record, which rarely differs from the previous one. */

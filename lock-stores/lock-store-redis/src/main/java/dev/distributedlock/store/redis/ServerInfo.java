@@ -18,9 +18,7 @@ package dev.distributedlock.store.redis;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,20 +39,20 @@ final class ServerInfo {
 
 	private volatile boolean wanted = true;
 
-	private final AtomicReference<Copies> copies = new AtomicReference<>(Copies.UNKNOWN);
+	private volatile Copies copies = Copies.UNKNOWN;
 
 	boolean wanted() {
 		return this.wanted;
 	}
 
 	Copies copies() {
-		return Objects.requireNonNull(this.copies.get());
+		return this.copies;
 	}
 
 	Map<String, Object> read(List<Object> texts) {
 		if (texts.isEmpty()) {
 			this.wanted = false;
-			this.copies.set(Copies.NEEDED);
+			adopt(Copies.NEEDED);
 			return Map.of();
 		}
 		Map<String, Object> details = new LinkedHashMap<>();
@@ -80,19 +78,22 @@ final class ServerInfo {
 		if (!policy.isEmpty() && !policy.equals("noeviction")) {
 			details.put("maxmemoryPolicy", policy);
 		}
-		adopt(policy, bounded);
+		boolean evictsAnyKey = policy.startsWith("allkeys");
+		adopt((evictsAnyKey || policy.equals("noeviction")) ? Copies.USELESS : Copies.NEEDED);
+		if (evictsAnyKey && bounded) {
+			warn(policy);
+		}
 		return details;
 	}
 
-	private void adopt(String policy, boolean bounded) {
-		boolean evictsAnyKey = policy.startsWith("allkeys");
-		if (evictsAnyKey || policy.equals("noeviction")) {
-			this.copies.compareAndSet(Copies.UNKNOWN, Copies.USELESS);
+	private synchronized void adopt(Copies found) {
+		if (this.copies != Copies.NEEDED) {
+			this.copies = found;
 		}
-		else {
-			this.copies.set(Copies.NEEDED);
-		}
-		if (evictsAnyKey && bounded && this.warned.compareAndSet(false, true)) {
+	}
+
+	private void warn(String policy) {
+		if (this.warned.compareAndSet(false, true)) {
 			logger.warn("Redis may remove held locks when its memory is full (maxmemory-policy is '{}'): "
 					+ "set it to 'noeviction' or 'volatile-lru', or use a separate server for locks", policy);
 		}
