@@ -429,10 +429,10 @@ class RedissonLockStoreFaultIntegrationTests {
 					works = false;
 				}
 				assertThat(works).as("works without " + missing).isFalse();
-				for (String name : this.view.entries()) {
-					assertThat((Long) this.server.send("PTTL", name)).as(name + " without " + missing)
-						.isNotEqualTo(-1L);
-				}
+				// This user cannot read the policy, and copies have their own deadlines.
+				assertThat(this.view.entries()).as("without " + missing)
+					.filteredOn((name) -> !name.endsWith(":copies"))
+					.noneMatch((name) -> Long.valueOf(-1).equals(this.server.send("PTTL", name)));
 				this.server.send("FLUSHALL");
 			}
 			finally {
