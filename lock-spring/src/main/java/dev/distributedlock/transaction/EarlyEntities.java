@@ -135,10 +135,14 @@ final class EarlyEntities {
 		return PersistenceUnit.INSPECTION.get(() -> {
 			PersistenceUnit unit = PersistenceUnit.of(bound);
 			List<Object> entities = unit.identifiedBy(bound, requests.stream().map(LockRequest::key).toList());
-			return !entities.isEmpty()
-					&& entities.stream().allMatch((entity) -> new EntityCopy(bound, entity).isPlain())
+			return !entities.isEmpty() && entities.stream().allMatch((entity) -> isOnlyItsRow(bound, entity))
 					&& (context == Context.IN_NEW_TRANSACTION || bound.canQuery()) && !unit.hasSnapshot(bound);
 		}).orElse(false);
+	}
+
+	private static boolean isOnlyItsRow(BoundSession bound, Object entity) {
+		LoadedEntity loaded = new LoadedEntity(bound, entity);
+		return loaded.isPlain() && !loaded.showsOtherRows();
 	}
 
 	private static final class Identified {
@@ -157,12 +161,15 @@ final class EarlyEntities {
 			this.entity = entity;
 		}
 
-		/** Adds the type to a set if the entity is plain, but stays stale. */
+		/**
+		 * Adds the type to a set if the entity stays stale, although no warning has said
+		 * so.
+		 */
 		void update(Set<String> stale) {
 			if (this.bound.context().isEntryFor(this.entity) && this.bound.canQuery()) {
 				this.done = true;
-				EntityCopy copy = new EntityCopy(this.bound, this.entity);
-				if (!copy.update(this.ages) && copy.isPlain()) {
+				if (!new EntityCopy(this.bound, this.entity).update(this.ages)
+						&& isOnlyItsRow(this.bound, this.entity)) {
 					stale.add(this.entity.getClass().getName());
 				}
 			}

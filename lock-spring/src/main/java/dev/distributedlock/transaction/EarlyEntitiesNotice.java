@@ -72,7 +72,7 @@ final class EarlyEntitiesNotice {
 	 * @param types the types of the entities
 	 */
 	void reportStale(List<String> locks, Set<String> types) {
-		if (!types.isEmpty() && isFirst(locks.toString())) {
+		if (!types.isEmpty() && isFirst(locks + " " + types)) {
 			warn("A call", locks, types);
 		}
 	}
@@ -82,13 +82,14 @@ final class EarlyEntitiesNotice {
 	}
 
 	private static void warn(String call, List<String> locks, Collection<String> types) {
-		logger.warn("{} takes lock {} after these entities were read: {}. They cannot be brought up to date, so "
-				+ "the method may decide on old data. An update that would overwrite a newer column fails, but "
-				+ "saving a detached entity or a collection may overwrite what the previous holder has "
+		logger.warn("{} takes lock {} after these entities were read: {}. The method may decide on old data: the "
+				+ "lock brings only an entity whose id ends the key up to date, and not its loaded collections or "
+				+ "associations, or an entity with pending changes. An update that would overwrite a newer column "
+				+ "fails, but saving a detached entity or a collection may overwrite what the previous holder has "
 				+ "committed. Pass ids to the method, and read the entities in it. If a request has read them "
-				+ "before, also set spring.jpa.open-in-view=false, or refresh them under the lock. Reported once "
-				+ "for each method; see " + Guides.URL + "reference/transactions.md#entities-loaded-before-the-lock",
-				call, locks, String.join(", ", types));
+				+ "before, also set spring.jpa.open-in-view=false, or refresh them under the lock. Reported once; see "
+				+ Guides.URL + "reference/transactions.md#what-the-rules-do-not-reach", call, locks,
+				String.join(", ", types));
 	}
 
 	/** How a call uses the persistence context of its caller. */

@@ -15,29 +15,23 @@
  */
 package dev.distributedlock.transaction;
 
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.Date;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 import dev.distributedlock.transaction.EntityRow.Column;
-import jakarta.persistence.PostLoad;
+import dev.distributedlock.transaction.LoadedEntity.LoadedCollection;
 import org.hibernate.Hibernate;
+import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.SelfDirtinessTracker;
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.type.BasicType;
-import org.hibernate.type.CompositeType;
 import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
-
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Copies the columns that have changed in its row into a managed entity: all of them, or
@@ -46,16 +40,6 @@ import org.springframework.util.ReflectionUtils;
 // Not Session.refresh, which cascades, loads associations, runs callbacks, discards
 // pending changes, and replaces collections and values that the caller may still use.
 final class EntityCopy {
-
-	private static final ClassValue<Boolean> HAS_POST_LOAD = new ClassValue<>() {
-
-		@Override
-		protected Boolean computeValue(Class<?> type) {
-			return Arrays.stream(ReflectionUtils.getAllDeclaredMethods(type))
-				.anyMatch((method) -> method.isAnnotationPresent(PostLoad.class));
-		}
-
-	};
 
 	private final BoundSession bound;
 
@@ -73,54 +57,6 @@ final class EntityCopy {
 	}
 
 	/**
-	 * Returns whether the entity consists of nothing but the row that it has loaded. Any
-	 * other state could contradict a newer row.
-	 */
-	boolean isPlain() {
-		// A copy would hide the conflict that optimistic locking is meant to detect.
-		if (!EntityAges.isUnprotected(this.entry)) {
-			return false;
-		}
-		Object[] values = this.persister.getValues(this.entity);
-		return EntityAges.changes(this.entry, values).isEmpty()
-				&& !hasLoadedCollection(this.persister.getPropertyTypes(), values) && !hasUnmappedState();
-	}
-
-	private boolean hasLoadedCollection(Type[] types, @Nullable Object[] values) {
-		for (int i = 0; i < types.length; i++) {
-			Object value = values[i];
-			if (value == null || !EntityRow.isFetched(value)) {
-				continue;
-			}
-			if (types[i].isCollectionType() ? Hibernate.isInitialized(value)
-					: types[i] instanceof CompositeType embedded && embedded.isComponentType() && hasLoadedCollection(
-							embedded.getSubtypes(), embedded.getPropertyValues(value, this.bound.session()))) {
-				return true;
-			}
-		}
-		return false;
-	}
-
-	private boolean hasUnmappedState() {
-		List<@Nullable Object> values = new ArrayList<>();
-		ReflectionUtils.doWithFields(this.entity.getClass(), (field) -> {
-			ReflectionUtils.makeAccessible(field);
-			values.add(field.get(this.entity));
-		}, this::isUnmapped);
-		// After a callback, even an empty field may be derived from a column.
-		return !values.isEmpty() && (HAS_POST_LOAD.get(this.entity.getClass()) || !values.stream()
-			.allMatch((value) -> value == null || (value instanceof Collection<?> all && all.isEmpty())));
-	}
-
-	// "isNew" is the usual implementation of Spring Data's Persistable.
-	private boolean isUnmapped(Field field) {
-		String name = field.getName();
-		return !Modifier.isStatic(field.getModifiers()) && !name.startsWith("$$_hibernate_") && !name.equals("isNew")
-				&& !name.equals(this.persister.getIdentifierPropertyName())
-				&& this.persister.findAttributeMapping(name) == null;
-	}
-
-	/**
 	 * Reads the row, and copies its changes if that is safe.
 	 * @param ages is told which attributes now equal the row
 	 * @return whether the entity is up to date
@@ -130,16 +66,54 @@ final class EntityCopy {
 			return false;
 		}
 		BitSet doubtful = new BitSet();
-		List<StoredColumn> row = read(doubtful);
-		List<StoredColumn> changed = row.stream().filter((column) -> column.hasChanged(this.bound.session())).toList();
-		// A formula alone is no change: it may return another value each time.
-		boolean current = changed.stream().allMatch((column) -> column.mapping().isFormula())
-				|| (isPlain() && copy(changed));
+		List<StoredColumn> changed = withoutVaryingFormulas(changed(read(doubtful)));
+		LoadedEntity loaded = new LoadedEntity(this.bound, this.entity);
+		boolean current = changed.isEmpty()
+				|| (loaded.isPlain() && loaded.collections().stream().allMatch(this::isCurrent) && copy(changed));
 		if (!current) {
 			changed.forEach((column) -> doubtful.set(column.attribute()));
 		}
 		ages.markCurrentExcept(this.entry, doubtful);
 		return current;
+	}
+
+	private List<StoredColumn> changed(List<StoredColumn> row) {
+		return row.stream().filter((column) -> column.hasChanged(this.bound.session())).toList();
+	}
+
+	/** A formula that returns another value each time is no change by itself. */
+	private List<StoredColumn> withoutVaryingFormulas(List<StoredColumn> changed) {
+		if (changed.isEmpty() || !changed.stream().allMatch((column) -> column.mapping().isFormula())) {
+			return changed;
+		}
+		List<Column> seen = changed.stream()
+			.map((column) -> new Column(column.attribute(), column.mapping(), column.stored()))
+			.toList();
+		boolean allVary = changed(new EntityRow(this.bound, this.entry).read(seen, false)).size() == seen.size();
+		return allVary ? List.of() : changed;
+	}
+
+	/** A newer row could contradict older children, as a total contradicts its lines. */
+	private boolean isCurrent(LoadedCollection children) {
+		PersistentCollection<?> collection = (PersistentCollection<?>) children.value();
+		int size = 0;
+		for (Iterator<?> each = collection.entries(children.mapping()); each.hasNext(); size++) {
+			Object child = collection.getElement(each.next());
+			if (child == null || !Hibernate.isInitialized(child) || !equalsItsRow(Hibernate.unproxy(child))) {
+				return false;
+			}
+		}
+		return size == children.mapping().getSize(collection.getKey(), this.bound.session());
+	}
+
+	private boolean equalsItsRow(Object child) {
+		EntityEntry known = this.bound.context().getEntry(child);
+		if (known == null || known.getLoadedState() == null
+				|| !new LoadedEntity(this.bound, child).collections().isEmpty()) {
+			return false;
+		}
+		List<StoredColumn> row = new EntityCopy(this.bound, child).read(new BitSet());
+		return !row.isEmpty() && changed(row).isEmpty();
 	}
 
 	/** Reads the row, and adds the attributes that cannot be read now to a set. */

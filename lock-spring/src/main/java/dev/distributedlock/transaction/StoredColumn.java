@@ -25,20 +25,24 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.OffsetTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoField;
 import java.util.Calendar;
 import java.util.Date;
+import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
+import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.metamodel.mapping.JdbcMapping;
 import org.hibernate.metamodel.mapping.SelectableMapping;
 import org.hibernate.type.SqlTypes;
-import org.hibernate.type.descriptor.WrapperOptions;
 import org.hibernate.type.descriptor.java.JavaType;
+import org.hibernate.type.descriptor.java.spi.UnknownBasicJavaType;
+import org.hibernate.type.format.FormatMapper;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,23 +65,21 @@ record StoredColumn(int attribute, SelectableMapping mapping, SqlType type, @Nul
 	private static final MathContext SINGLE_PRECISION = new MathContext(6);
 
 	/** Returns whether the database has another value than the loaded one. */
-	boolean hasChanged(WrapperOptions options) {
-		return !areEqual(this.loaded, this.stored, options) && !this.type.storesAs(this.loaded, this.stored);
+	boolean hasChanged(SessionImplementor session) {
+		return !areEqual(this.loaded, this.stored, session) && !this.type.storesAs(this.loaded, this.stored);
 	}
 
 	/** Returns whether two values of the column mean the same to the application. */
 	// A converter may encrypt with a random salt, or return a type without equals().
 	@SuppressWarnings("unchecked")
-	boolean areEqual(@Nullable Object known, @Nullable Object other, WrapperOptions options) {
+	boolean areEqual(@Nullable Object known, @Nullable Object other, SessionImplementor session) {
 		JdbcMapping jdbc = this.mapping.getJdbcMapping();
 		JavaType<Object> relational = (JavaType<Object>) jdbc.getJdbcJavaType();
 		if (areEqual(relational, known, other)) {
 			return true;
 		}
 		if (jdbc.getValueConverter() == null) {
-			return known != null && other != null && jdbc.getJdbcType().getDefaultSqlTypeCode() == SqlTypes.JSON
-					&& relational.unwrap(known, String.class, options)
-						.equals(relational.unwrap(other, String.class, options));
+			return known != null && other != null && areSameJson(relational, known, other, session);
 		}
 		try {
 			Object converted = jdbc.convertToDomainValue(other);
@@ -89,6 +91,26 @@ record StoredColumn(int attribute, SelectableMapping mapping, SqlType type, @Nul
 		catch (RuntimeException ex) {
 			return false;
 		}
+	}
+
+	/** A database may reformat JSON, and a class for it may have no equals(). */
+	private boolean areSameJson(JavaType<Object> type, Object known, Object other, SessionImplementor session) {
+		if (this.mapping.getJdbcMapping().getJdbcType().getDefaultSqlTypeCode() != SqlTypes.JSON) {
+			return false;
+		}
+		try {
+			FormatMapper json = session.getFactory().getSessionFactoryOptions().getJsonFormatMapper();
+			return parse(json, type, known, session).equals(parse(json, type, other, session));
+		}
+		// Hibernate needs no JSON library for a string.
+		catch (RuntimeException ex) {
+			return false;
+		}
+	}
+
+	private static List<?> parse(FormatMapper json, JavaType<Object> type, Object value, SessionImplementor session) {
+		return json.fromString("[" + json.toString(value, type, session) + "]", new UnknownBasicJavaType<>(List.class),
+				session);
 	}
 
 	private static boolean areEqual(JavaType<Object> type, @Nullable Object one, @Nullable Object other) {
@@ -123,6 +145,9 @@ record StoredColumn(int attribute, SelectableMapping mapping, SqlType type, @Nul
 		}
 		if (value instanceof LocalTime time) {
 			return LocalDate.EPOCH.atTime(time).toInstant(ZoneOffset.UTC);
+		}
+		if (value instanceof OffsetTime time) {
+			return instantOf(time.withOffsetSameInstant(ZoneOffset.UTC).toLocalTime(), zone);
 		}
 		if (value instanceof Calendar time) {
 			return time.toInstant();

@@ -30,7 +30,7 @@
  * JPA entities that were read before a lock
  *
  * EarlyEntities                    what a grant does with them (BoundSession, PersistenceUnit)
- * IdentifiedEntities, EntityCopy   those that the key identifies get the changes of their rows
+ * IdentifiedEntities, LoadedEntity, EntityCopy    those that the key identifies get the changes of their rows
  * EntityAges, EntityEvents, StaleUpdate    an update that would overwrite such a change fails
  * EntityRow, StoredColumn          read and compare a row
  * EarlyEntitiesNotice              the warning for what remains

@@ -85,7 +85,7 @@ class OpenPersistenceContextTests {
 			assertThat(output)
 				.contains("LockOperations of lock 'stock' takes lock [stock] after these entities were read")
 				.contains("spring.jpa.open-in-view=false")
-				.contains("docs/reference/transactions.md#entities-loaded-before-the-lock");
+				.contains("docs/reference/transactions.md#what-the-rules-do-not-reach");
 		});
 	}
 

@@ -96,6 +96,38 @@ class EarlyEntitiesIntegrationTests {
 		return charges.get();
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void entityWithLoadedChildrenIsCopiedOnlyIfTheyAreUnchanged(boolean enhanced, CapturedOutput output) {
+		this.bank = new Bank(DatabaseServer.POSTGRESQL, enhanced);
+		assertThat(chargesOfASecondClick("Itemized", false)).isZero();
+		assertThat(output).contains(WARNING);
+		for (String sql : List.of("update item set points = 1 where parent_id = ?",
+				"delete from item where parent_id = ?",
+				"insert into item (id, parent_id, cents, points) select id, id, 0, 0 from itemized where id = ?")) {
+			Row row = this.bank.insert("Itemized");
+			this.bank.inView(() -> {
+				Account account = this.bank.find(row);
+				this.bank.rival(row, (same) -> same.add(Counter.CENTS, 1));
+				this.bank.jdbc.update(sql, row.number());
+				this.bank.service.withLease(row.number(),
+						() -> assertThat(account.get(Counter.CENTS)).as(sql).isZero());
+			});
+		}
+	}
+
+	@Test
+	void formulaIsCopiedAndAnInverseAssociationIsReported(CapturedOutput output) {
+		this.bank = new Bank(DatabaseServer.POSTGRESQL, false);
+		Row row = this.bank.insert("Counting");
+		this.bank.inView(() -> {
+			Account account = this.bank.find(row);
+			this.bank.jdbc.update("insert into receipt (id, account_id) values (1, ?)", row.number());
+			this.bank.service.withLease(row.number(), () -> assertThat(account.tags()).containsExactly("receipt"));
+		});
+		assertThat(output).containsOnlyOnce(WARNING + ": " + row.type().getName());
+	}
+
 	@Test
 	void snapshotOfMySqlDoesNotHideAConflict() {
 		this.bank = new Bank(DatabaseServer.MYSQL, false);
@@ -219,6 +251,21 @@ class EarlyEntitiesIntegrationTests {
 			});
 		});
 		assertThat(this.bank.stored(row, Counter.CENTS)).isOne();
+	}
+
+	@Test
+	void valuesThatTheRequestHasWrittenAreNoConflict() {
+		this.bank = new Bank(DatabaseServer.POSTGRESQL, false);
+		for (String mapping : Mappings.ALL) {
+			Row row = this.bank.newRow(mapping);
+			this.bank.inView(() -> {
+				this.bank.inTransaction(() -> this.bank.entities.persist(row.create()));
+				for (int i = 0; i < 2; i++) {
+					this.bank.service.withLease("natural", () -> this.bank.find(row).add(Counter.POINTS, 1));
+				}
+			});
+			assertThat(this.bank.stored(row, Counter.POINTS)).as(mapping).isEqualTo(2);
+		}
 	}
 
 	@Test

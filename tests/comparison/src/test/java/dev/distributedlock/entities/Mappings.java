@@ -18,8 +18,10 @@ package dev.distributedlock.entities;
 import java.io.Serializable;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.time.OffsetTime;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +29,7 @@ import java.util.UUID;
 
 import jakarta.persistence.AttributeConverter;
 import jakarta.persistence.Basic;
+import jakarta.persistence.CascadeType;
 import jakarta.persistence.Column;
 import jakarta.persistence.Convert;
 import jakarta.persistence.ElementCollection;
@@ -42,6 +45,9 @@ import jakarta.persistence.InheritanceType;
 import jakarta.persistence.Lob;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.MappedSuperclass;
+import jakarta.persistence.OneToMany;
+import jakarta.persistence.OneToOne;
+import jakarta.persistence.OrderBy;
 import jakarta.persistence.PostLoad;
 import jakarta.persistence.PreUpdate;
 import jakarta.persistence.SecondaryTable;
@@ -69,7 +75,7 @@ public final class Mappings {
 	/** The names of the classes that implement {@link Account}. */
 	static final List<String> ALL = List.of("Plain", "Dynamic", "Tagged", "Embedding", "Child", "Leaf", "Split",
 			"Unpacked", "Seat", "Bay", "Versioned", "Triggered", "Encrypted", "Documented", "Aggregated", "Rounded",
-			"Lazy", "Defaulted", "Linked", "Restricted", "Archived");
+			"Lazy", "Defaulted", "Linked", "Restricted", "Archived", "Itemized", "Counting", "Normalized");
 
 	private Mappings() {
 	}
@@ -559,6 +565,97 @@ public final class Mappings {
 	@Entity(name = "Archived")
 	@SoftDelete
 	public static class Archived extends Simple {
+
+	}
+
+	/** Has its points in a child, which is always loaded. */
+	@Entity(name = "Itemized")
+	public static class Itemized extends Numbered {
+
+		@OneToMany(mappedBy = "parent", cascade = CascadeType.ALL, fetch = FetchType.EAGER)
+		@OrderBy("id")
+		private List<Item> items = new ArrayList<>();
+
+		@Override
+		public Object open(long number) {
+			Item item = new Item();
+			item.open(-number, this);
+			this.items.add(item);
+			return super.open(number);
+		}
+
+		@Override
+		protected long points() {
+			return this.items.get(0).points();
+		}
+
+		@Override
+		protected void points(long value) {
+			this.items.get(0).points(value);
+		}
+
+	}
+
+	@Entity(name = "Item")
+	public static class Item extends Simple {
+
+		@ManyToOne(fetch = FetchType.LAZY)
+		private Itemized parent;
+
+		public void open(long number, Itemized parent) {
+			open(number);
+			this.parent = parent;
+		}
+
+	}
+
+	/** Shows its receipts only in a formula and in an inverse association. */
+	@Entity(name = "Counting")
+	public static class Counting extends Simple {
+
+		@Formula("(select count(*) from receipt r where r.account_id = id)")
+		private long receipts;
+
+		@OneToOne(mappedBy = "account")
+		private Receipt receipt;
+
+		@Override
+		public Collection<String> tags() {
+			return new ArrayList<>(Collections.nCopies((int) this.receipts, "receipt"));
+		}
+
+	}
+
+	@Entity(name = "Receipt")
+	public static class Receipt {
+
+		@Id
+		private Long id;
+
+		@OneToOne
+		private Counting account;
+
+	}
+
+	/** Writes only values that the database returns in another form. */
+	@Entity(name = "Normalized")
+	public static class Normalized extends Numbered {
+
+		@JdbcTypeCode(SqlTypes.JSON)
+		private String json = "{\"points\":0,\"a\":[1.50]}";
+
+		private OffsetTime opens = OffsetTime.parse("00:30+02:00");
+
+		@Override
+		protected long points() {
+			return Long.parseLong(this.json.replaceFirst(".*\"points\": ?(\\d+).*", "$1"));
+		}
+
+		@Override
+		protected void points(long value) {
+			this.json = "{\"points\":" + value + ",\"a\":[1.50]}";
+			this.opens = OffsetTime.parse("00:30+02:00").plusSeconds(value % 1000);
+		}
 
 	}
 
