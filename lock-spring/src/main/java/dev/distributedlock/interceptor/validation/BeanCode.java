@@ -67,6 +67,10 @@ final class BeanCode {
 		return PLATFORM.matcher(owner).matches();
 	}
 
+	boolean isInHierarchy(String owner) {
+		return this.hierarchy.containsKey(owner);
+	}
+
 	/** Returns the methods of the bean's class and of its supertypes. */
 	Stream<MethodCode> methods() {
 		return this.hierarchy.keySet().stream().flatMap(this::methodsOf);

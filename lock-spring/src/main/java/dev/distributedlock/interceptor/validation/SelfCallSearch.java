@@ -209,13 +209,23 @@ final class SelfCallSearch {
 				LockedMethod callee = invocation.isOnBean(call) ? lockedTarget(call) : null;
 				// Recursion and super calls continue under the same lock.
 				if (callee != null && !callee.equals(this.declared)) {
-					add(call, callee, protection, through);
+					add(call, callee, isFallback(call, invocation) ? protection.and(Protection.POSSIBLE) : protection,
+							through);
 				}
 				else {
 					invocation.follow(call, code).ifPresent((helper) -> visitHelper(helper, protection, through));
 					invocation.ofInnerObject(call, code).forEach((inner) -> visit(inner, protection, through));
 				}
 			}
+		}
+
+		/** A method may call itself only where it has no proxy, as in a unit test. */
+		private boolean isFallback(Call call, Invocation invocation) {
+			return invocation.method()
+				.calls()
+				.stream()
+				.anyMatch((other) -> other.signature().equals(call.signature())
+						&& SelfCallSearch.this.code.isInHierarchy(other.owner()) && !invocation.isOnBean(other));
 		}
 
 		private void visitHelper(Invocation helper, Protection protection, String through) {

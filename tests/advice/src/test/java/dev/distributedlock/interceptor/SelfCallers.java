@@ -434,6 +434,19 @@ final class SelfCallers {
 
 	}
 
+	static class Fallback extends Orders {
+
+		public void all(Orders proxy, boolean proxied) {
+			if (proxied) {
+				proxy.pay(1);
+			}
+			else {
+				pay(1);
+			}
+		}
+
+	}
+
 	static class ProxyIfThereIsOne extends Orders {
 
 		public void all(Orders proxy, boolean proxied) {

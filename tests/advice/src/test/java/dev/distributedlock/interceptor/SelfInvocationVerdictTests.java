@@ -54,7 +54,8 @@ class SelfInvocationVerdictTests {
 	@ValueSource(classes = { SelfCallers.HandedToAnotherBean.class, SelfCallers.HandedOnByAHelper.class,
 			SelfCallers.PublisherHandedToAnotherBean.class, SelfCallers.UnderAnotherKindOfLock.class,
 			SelfCallers.UnderAnotherName.class, SelfCallers.AfterTheLock.class, SelfCallers.LeavesTheLock.class,
-			SelfCallers.PublicHelper.class, SelfCallers.Initializing.class, SelfCallers.UsesItsOtherLock.class })
+			SelfCallers.PublicHelper.class, SelfCallers.Initializing.class, SelfCallers.UsesItsOtherLock.class,
+			SelfCallers.Fallback.class })
 	void callThatMayBeCorrectCausesAWarning(Class<?> bean, CapturedOutput output) {
 		LockedBeans.context().withBean(bean).run((context) -> assertThat(context).hasNotFailed());
 		assertThat(output).containsOnlyOnce(WARNING).contains("all() calls pay");
