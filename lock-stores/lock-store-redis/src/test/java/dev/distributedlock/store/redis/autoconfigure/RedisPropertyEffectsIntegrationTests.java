@@ -66,7 +66,7 @@ class RedisPropertyEffectsIntegrationTests {
 				client().andThen((it) -> ((RedisClient) it).getOptions().getSocketOptions().getConnectTimeout()),
 				"PT27S", LETTUCE);
 		this.table.row("command-timeout=27s", config((it) -> it.useSingleServer().getTimeout()), 27_000, REDISSON);
-		this.table.row("redis.replicas=1", store("transport.transport.replicated.replicas"), 1, REDISSON,
+		this.table.row("redis.replicas=1", store("transport.delegate.transport.replicated.replicas"), 1, REDISSON,
 				"redis.fail-fast=false");
 		String nowhere = "redis.url=redis://127.0.0.1:" + RedisServer.freePort();
 		for (String client : List.of(REDISSON, LETTUCE)) {
