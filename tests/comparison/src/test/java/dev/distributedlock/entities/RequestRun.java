@@ -31,7 +31,9 @@ import dev.distributedlock.entities.Request.Scope;
 import dev.distributedlock.entities.Request.Step;
 import jakarta.persistence.OptimisticLockException;
 import org.hibernate.Session;
+import org.hibernate.exception.ConstraintViolationException;
 
+import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -98,13 +100,11 @@ final class RequestRun {
 				transaction(handler);
 			}
 		}
-		catch (OptimisticLockingFailureException | OptimisticLockException ex) {
+		// A key is violated if both sides insert the row of a secondary table.
+		catch (OptimisticLockingFailureException | OptimisticLockException | DataIntegrityViolationException
+				| ConstraintViolationException ex) {
 			this.refused = true;
 		}
-	}
-
-	boolean wasRefused() {
-		return this.refused;
 	}
 
 	/** Describes what the request has stored and loaded. */
