@@ -122,17 +122,20 @@ class DifferencesTests {
 
 	@Test
 	void prefixInTheKeyAndNameAreDifferentLocks() {
+		// An application with both forms does not start.
+		Users users = this.deployment.start(List.of("distributed-lock.defaults.wait-time=0"), Users.class)
+			.getBean(Users.class);
 		LockRegistry other = this.deployment.start().getBean(LockRegistry.class);
 		long id = 42;
 		try (LockLease held = other.acquire(LockRequest.of("user", id))) {
 			assertThat(held.key().value()).isEqualTo("user:42");
 			assertThatExceptionOfType(LockBusyException.class).isThrownBy(() -> this.orders.withName(id));
-			assertThat(this.orders.withPrefix(id).value()).isEqualTo("user%3A42");
+			assertThat(users.withPrefix(id).value()).isEqualTo("user%3A42");
 		}
 		for (LockRequest request : List.of(LockRequest.of("user:" + id),
 				new LockRequest("user", LockKey.of("user:" + id), LockOptions.NONE))) {
 			try (LockLease held = other.acquire(request.waitTime(Deployment.PATIENCE))) {
-				assertThatExceptionOfType(LockBusyException.class).isThrownBy(() -> this.orders.withPrefix(id));
+				assertThatExceptionOfType(LockBusyException.class).isThrownBy(() -> users.withPrefix(id));
 				assertThat(this.orders.withName(id)).isNotEqualTo(held.key());
 			}
 		}
@@ -226,11 +229,6 @@ class DifferencesTests {
 			return LockContext.current().key();
 		}
 
-		@DistributedLock(key = "'user:' + #id")
-		public LockKey withPrefix(long id) {
-			return LockContext.current().key();
-		}
-
 		@DistributedLock(name = "user", key = "#id")
 		public LockKey withName(long id) {
 			return LockContext.current().key();
@@ -291,6 +289,15 @@ class DifferencesTests {
 
 		static String error(int code) {
 			return "code=" + code;
+		}
+
+	}
+
+	static class Users {
+
+		@DistributedLock(key = "'user:' + #id")
+		public LockKey withPrefix(long id) {
+			return LockContext.current().key();
 		}
 
 	}

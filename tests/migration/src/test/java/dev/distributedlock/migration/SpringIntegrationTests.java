@@ -72,14 +72,16 @@ class SpringIntegrationTests {
 				old.lock();
 				assertThat(rival.registry().obtain("1").tryLock()).isFalse();
 				old.unlock();
-				CompletableFuture<Boolean> waiter = holder.locks().execute(LockRequest.of("coupon", 1L), (lease) -> {
-					assertThat(rival.withoutWaiting(1)).isFalse();
-					CompletableFuture<Boolean> call = onAnotherThread(() -> rival.locks()
-						.tryRun(LockRequest.of("coupon", 1L), (next) -> rival.coupons().issue(1)));
-					await().until(() -> !instance.getBean(LockMonitor.class).waiting().isEmpty());
-					return call;
-				});
-				assertThat(waiter).succeedsWithin(Deployment.PATIENCE).isEqualTo(true);
+				// A future that is returned itself would keep the lock.
+				List<CompletableFuture<Boolean>> waiters = holder.locks()
+					.execute(LockRequest.of("coupon", 1L), (lease) -> {
+						assertThat(rival.withoutWaiting(1)).isFalse();
+						CompletableFuture<Boolean> call = onAnotherThread(() -> rival.locks()
+							.tryRun(LockRequest.of("coupon", 1L), (next) -> rival.coupons().issue(1)));
+						await().until(() -> !instance.getBean(LockMonitor.class).waiting().isEmpty());
+						return List.of(call);
+					});
+				assertThat(waiters.get(0)).succeedsWithin(Deployment.PATIENCE).isEqualTo(true);
 				assertThat(rival.withoutWaiting(1)).isTrue();
 				assertThat(rival.coupons().issued(1)).isEqualTo(2);
 			});
