@@ -120,7 +120,7 @@ final class RequestRun {
 	List<Change> lostChanges() {
 		return this.committed.stream().filter((change) -> {
 			Long value = this.bank.stored(this.rows.get(change.row), (Account account) -> account.get(change.counter));
-			return (value == null) ? !this.removed.contains(change.row) : (value & change.bit) == 0;
+			return (value != null) ? (value & change.bit) == 0 : !this.removed.contains(change.row);
 		}).toList();
 	}
 
