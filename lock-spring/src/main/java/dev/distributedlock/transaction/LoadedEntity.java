@@ -79,12 +79,23 @@ final class LoadedEntity {
 				&& collections().stream().allMatch(LoadedCollection::isOfChildren) && !hasUnmappedState();
 	}
 
-	/** Returns whether the entity shows data that can change while its row does not. */
+	/**
+	 * Returns whether the entity has associations that another holder is likely to
+	 * change, and that a copy would not bring up to date.
+	 */
 	boolean showsOtherRows() {
-		Type[] types = this.persister.getPropertyTypes();
-		return !collections().isEmpty() || IntStream.range(0, types.length)
-			.anyMatch((i) -> types[i] instanceof EntityType target && target.isOneToOne() && target.isNullable()
-					&& EntityRow.isFetched(this.persister.getValue(this.entity, i)));
+		return !collections().isEmpty()
+				|| IntStream.range(0, this.persister.getPropertyTypes().length).anyMatch(this::isOpenOneToOne);
+	}
+
+	/** Such as the payment of an order: it is empty, or the other side has the key. */
+	private boolean isOpenOneToOne(int attribute) {
+		if (!(this.persister.getPropertyTypes()[attribute] instanceof EntityType target)) {
+			return false;
+		}
+		Object value = this.persister.getValue(this.entity, attribute);
+		return target.isOneToOne() ? (target.isNullable() && EntityRow.isFetched(value))
+				: (target.isLogicalOneToOne() && value == null);
 	}
 
 	/** Returns the loaded collections, including those in embeddables. */

@@ -128,6 +128,14 @@ class EarlyEntitiesIntegrationTests {
 		assertThat(output).containsOnlyOnce(WARNING + ": " + row.type().getName());
 	}
 
+	/** The previous holder may set it, and the library does not load associations. */
+	@Test
+	void emptyOneToOneIsReportedBeforeTheFirstRace(CapturedOutput output) {
+		this.bank = new Bank(DatabaseServer.POSTGRESQL, false);
+		assertThat(chargesOfASecondClick("Unpaid", false)).isZero();
+		assertThat(output).containsOnlyOnce(WARNING).contains("Mappings$Unpaid");
+	}
+
 	@Test
 	void snapshotOfMySqlDoesNotHideAConflict() {
 		this.bank = new Bank(DatabaseServer.MYSQL, false);

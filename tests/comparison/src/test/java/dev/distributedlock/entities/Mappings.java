@@ -637,6 +637,14 @@ public final class Mappings {
 
 	}
 
+	@Entity(name = "Unpaid")
+	public static class Unpaid extends Simple {
+
+		@OneToOne
+		private Receipt receipt;
+
+	}
+
 	/** Writes only values that the database returns in another form. */
 	@Entity(name = "Normalized")
 	public static class Normalized extends Numbered {
