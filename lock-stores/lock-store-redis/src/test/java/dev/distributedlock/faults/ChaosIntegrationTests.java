@@ -49,6 +49,8 @@ class ChaosIntegrationTests {
 
 	private static final int HEAP = 192;
 
+	private static final int MIN_SECTIONS = 100;
+
 	private final RedisKeys keys = new RedisKeys();
 
 	private final List<JavaProcess> workers = new ArrayList<>();
@@ -82,7 +84,7 @@ class ChaosIntegrationTests {
 	private static List<String> violations(List<String> lines) {
 		SectionHistory history = new SectionHistory();
 		lines.stream().filter((line) -> line.startsWith("S ")).map(Section::of).forEach(history::add);
-		assertThat(history.size()).as("sections").isGreaterThan(100);
+		assertThat(history.size()).as("sections").isGreaterThan(MIN_SECTIONS);
 		return history.violations();
 	}
 
@@ -100,7 +102,9 @@ class ChaosIntegrationTests {
 				}
 				Faults faults = new Faults(redis, proxy, new Random(seed));
 				long until = System.nanoTime() + time.toNanos();
-				while (System.nanoTime() < until) {
+				long limit = until + TimeUnit.MINUTES.toNanos(1);
+				// One pause of Redis can fill a short run.
+				while (System.nanoTime() < until || (sections() <= MIN_SECTIONS && System.nanoTime() < limit)) {
 					faults.next();
 				}
 				System.out.println("chaos: seed " + seed + ", faults " + faults.count);
@@ -121,6 +125,13 @@ class ChaosIntegrationTests {
 			lines.stream().filter((line) -> !line.startsWith("S ")).forEach(System.out::println);
 			return lines;
 		}
+	}
+
+	private long sections() {
+		return this.workers.stream()
+			.flatMap((worker) -> worker.lines().stream())
+			.filter((line) -> line.startsWith("S "))
+			.count();
 	}
 
 	/** What happens to the processes, the network and the store, one after the other. */
