@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -137,7 +138,7 @@ final class BeanCode {
 			public MethodVisitor visitMethod(int access, String name, String descriptor, @Nullable String signature,
 					String @Nullable [] exceptions) {
 				MethodCode method = new MethodCode(file.getClassName(), name, descriptor, access, new ArrayList<>(),
-						new ArrayList<>());
+						new ArrayList<>(), new BitSet());
 				methods.put(method.signature(), method);
 				return new CallRecorder(method);
 			}

@@ -252,6 +252,9 @@ final class CallRecorder extends MethodVisitor {
 	@Override
 	public void visitLabel(Label label) {
 		Operands jumped = this.jumps.remove(label);
+		if (!this.fallsThrough) {
+			this.method.branchEnds().set(this.method.calls().size());
+		}
 		if (jumped != null) {
 			this.operands = this.fallsThrough ? jumped.join(this.operands) : jumped;
 		}

@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.interceptor.validation;
 
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -31,9 +32,11 @@ import org.jspecify.annotations.Nullable;
  * @param access its modifiers
  * @param annotations the descriptors of its annotations
  * @param calls its calls, in the order of the code
+ * @param branchEnds the positions in the calls that the previous call does not always
+ * reach
  */
-record MethodCode(String owner, String name, String descriptor, int access, List<String> annotations,
-		List<Call> calls) {
+record MethodCode(String owner, String name, String descriptor, int access, List<String> annotations, List<Call> calls,
+		BitSet branchEnds) {
 
 	String signature() {
 		return this.name + this.descriptor;
@@ -46,6 +49,13 @@ record MethodCode(String owner, String name, String descriptor, int access, List
 	/** Identifies the method within the application. */
 	String id() {
 		return this.owner + "." + signature();
+	}
+
+	/** Returns whether a branch ends between two calls, as before an {@code else}. */
+	boolean areInDifferentBranches(Call one, Call other) {
+		int first = this.calls.indexOf(one);
+		int second = this.calls.indexOf(other);
+		return !this.branchEnds.get(Math.min(first, second) + 1, Math.max(first, second) + 1).isEmpty();
 	}
 
 	/** What an instruction does with its arguments. */

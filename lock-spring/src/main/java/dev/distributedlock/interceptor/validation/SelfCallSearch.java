@@ -225,7 +225,8 @@ final class SelfCallSearch {
 				.calls()
 				.stream()
 				.anyMatch((other) -> other.signature().equals(call.signature())
-						&& SelfCallSearch.this.code.isInHierarchy(other.owner()) && !invocation.isOnBean(other));
+						&& SelfCallSearch.this.code.isInHierarchy(other.owner()) && !invocation.isOnBean(other)
+						&& invocation.method().areInDifferentBranches(call, other));
 		}
 
 		private void visitHelper(Invocation helper, Protection protection, String through) {
