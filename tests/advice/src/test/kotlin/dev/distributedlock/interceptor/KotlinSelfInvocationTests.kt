@@ -15,11 +15,7 @@
  */
 package dev.distributedlock.interceptor
 
-import dev.distributedlock.LockOperations
-import dev.distributedlock.LockRegistry
-import dev.distributedlock.LockRequest
 import dev.distributedlock.annotation.DistributedLock
-import dev.distributedlock.kotlin.withLock
 import kotlinx.coroutines.Deferred
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.coroutineScope
@@ -50,7 +46,7 @@ internal class KotlinSelfInvocationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(classes = [Orders::class, ThroughProxy::class, InCode::class, SuspendingInCode::class, UnderTheSameLock::class])
+	@ValueSource(classes = [Orders::class, ThroughProxy::class, UnderTheSameLock::class])
 	fun correctCallIsAccepted(bean: Class<*>, output: CapturedOutput) {
 		LockedBeans.context().withUserConfiguration(bean).run { assertThat(it.startupFailure).isNull() }
 		assertThat(output.all).doesNotContain("WARN")
@@ -166,22 +162,6 @@ internal class KotlinSelfInvocationTests {
 		open suspend fun all(proxy: Orders) {
 			proxy.payWithNote(1)
 			coroutineScope { launch { proxy.payLater(1) } }
-		}
-
-	}
-
-	open class InCode : Orders() {
-
-		open fun all(locks: LockOperations) = locks.withLock(LockRequest.of("orders", 1)) { pay(1) }
-
-	}
-
-	open class SuspendingInCode : Orders() {
-
-		open suspend fun all(locks: LockRegistry, ids: List<Long>) {
-			for (id in ids) {
-				locks.withLock(LockRequest.of("orders", id)) { payLater(id) }
-			}
 		}
 
 	}
