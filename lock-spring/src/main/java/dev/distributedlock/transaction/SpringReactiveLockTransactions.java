@@ -42,6 +42,7 @@ import reactor.util.context.ContextView;
 import org.springframework.transaction.NoTransactionException;
 import org.springframework.transaction.reactive.TransactionContext;
 import org.springframework.transaction.reactive.TransactionContextManager;
+import org.springframework.transaction.reactive.TransactionSynchronization;
 
 /**
  * The transactions that Spring carries in the Reactor context.
@@ -78,12 +79,14 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 	private Mono<Active> beforeAcquire(String call, List<LockRequest> requests, @Nullable MethodInvocation suspending) {
 		return Mono
 			.deferContextual((context) -> TransactionContextManager.currentContext().<Active>map((transaction) -> {
-				if (!transaction.isActualTransactionActive() || transaction.getSynchronizations() == null) {
+				// Read once, because a cancellation may end the transaction at any time.
+				Set<TransactionSynchronization> callbacks = transaction.getSynchronizations();
+				if (!transaction.isActualTransactionActive() || callbacks == null) {
 					TransactionChain suspended = this.chains.get(transaction);
 					return (suspended != null) ? suspended : Active.NONE;
 				}
 				TransactionChain chain = this.chains.computeIfAbsent(transaction, (key) -> new TransactionChain());
-				KeptLocks kept = chain.ofCurrentTransaction(transaction, this.losses);
+				KeptLocks kept = chain.ofCurrentTransaction(transaction, callbacks, this.losses);
 				List<String> locks = notHeld(requests, chain::of, context);
 				String name = transaction.getCurrentTransactionName();
 				Runnable warning = () -> this.notice.report(call, locks, name);

@@ -16,7 +16,7 @@
 package dev.distributedlock.transaction;
 
 import java.util.List;
-import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.distributedlock.LockKey;
@@ -28,7 +28,6 @@ import dev.distributedlock.internal.hook.LockTransactions.Release;
 
 import org.springframework.transaction.reactive.TransactionContext;
 import org.springframework.transaction.reactive.TransactionSynchronization;
-import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 
 /**
  * The locks of a reactive transaction and of those that it has suspended. A call may have
@@ -42,18 +41,18 @@ final class TransactionChain implements KeptLeases, Active {
 	/**
 	 * Returns the locks that the running transaction keeps, and registers their release
 	 * if necessary. Parallel calls get the same instance.
+	 * @param callbacks the synchronizations of the transaction
 	 */
-	synchronized KeptLocks ofCurrentTransaction(TransactionContext context, LossCheck losses) {
+	synchronized KeptLocks ofCurrentTransaction(TransactionContext context, Set<TransactionSynchronization> callbacks,
+			LossCheck losses) {
 		// The manager would copy and sort the synchronizations for each call.
-		for (TransactionSynchronization known : Objects.requireNonNull(context.getSynchronizations())) {
+		for (TransactionSynchronization known : callbacks) {
 			if (known instanceof ReactiveKeptLocks kept) {
 				return kept.locks();
 			}
 		}
-		TransactionSynchronizationManager transaction = new TransactionSynchronizationManager(context);
-		KeptLocks locks = new KeptLocks(losses, transaction.getCurrentTransactionName());
-		transaction
-			.registerSynchronization(new ReactiveKeptLocks(locks, context, () -> this.transactions.remove(locks)));
+		KeptLocks locks = new KeptLocks(losses, context.getCurrentTransactionName());
+		callbacks.add(new ReactiveKeptLocks(locks, context, () -> this.transactions.remove(locks)));
 		this.transactions.add(locks);
 		return locks;
 	}
