@@ -70,6 +70,8 @@ class ChaosDeadlockWatchTests {
 
 	private final List<DefaultLockRegistry> instances = IntStream.range(0, 3).mapToObj(this::instance).toList();
 
+	private volatile boolean ended;
+
 	private DefaultLockRegistry instance(int number) {
 		return DefaultLockRegistry.builder(this.store)
 			.instance("instance-" + number)
@@ -80,6 +82,7 @@ class ChaosDeadlockWatchTests {
 	@Test
 	void orderedCallersAreNeverReportedAndOthersAre() throws Exception {
 		long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(Long.getLong("chaos.seconds", 60));
+		long limit = end + TimeUnit.MINUTES.toNanos(2);
 		List<Thread> threads = new ArrayList<>();
 		ExecutorService executor = Executors.newCachedThreadPool((task) -> {
 			Thread thread = new Thread(task);
@@ -89,13 +92,15 @@ class ChaosDeadlockWatchTests {
 		List<Future<?>> callers = new ArrayList<>();
 		for (int i = 0; i < THREADS; i++) {
 			int number = i;
-			callers.add(executor.submit(() -> call(number, end)));
+			callers.add(executor.submit(() -> call(number)));
 		}
 		Random random = new Random(this.seed);
-		while (System.nanoTime() - end < 0) {
+		// Some seeds revoke nothing in a short run.
+		while (System.nanoTime() - ((this.revoked.get() > 0) ? end : limit) < 0) {
 			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(300));
 			interfere(random, threads.get(random.nextInt(threads.size())));
 		}
+		this.ended = true;
 		for (Future<?> caller : callers) {
 			caller.get(5, TimeUnit.MINUTES);
 		}
@@ -135,9 +140,9 @@ class ChaosDeadlockWatchTests {
 		}
 	}
 
-	private void call(int number, long end) {
+	private void call(int number) {
 		Random random = new Random(this.seed + number);
-		while (System.nanoTime() - end < 0) {
+		while (!this.ended) {
 			int[] locks = random.ints(0, LOCKS).distinct().limit(1 + random.nextInt(4)).sorted().toArray();
 			hold(number, IntStream.of(locks).iterator(), random);
 			Thread.interrupted();
