@@ -22,7 +22,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.annotation.WhenBusy;
+import dev.distributedlock.interceptor.declaration.LockedByRow;
 
 import org.springframework.core.annotation.AliasFor;
 import org.springframework.transaction.annotation.Transactional;
@@ -42,10 +42,14 @@ import org.springframework.transaction.annotation.Transactional;
  * <p>
  * The row of the result is inserted before the method runs, so a call that arrives while
  * the first one is in progress waits for it, at any isolation level. A call with the same
- * key but different arguments, or from a different user, is rejected with an
+ * key but different arguments, or from a different user or tenant, is rejected with an
  * {@link IdempotencyMismatchException}. If the method throws an exception, its
  * transaction is rolled back unless {@link Transactional#noRollbackFor()} names it, and
  * the next call runs the method again.
+ * <p>
+ * A repeated call passes the same advice as the first one, and gets the stored result in
+ * place of the method's body. A {@link DistributedLock} on the same method is acquired
+ * before the transaction begins, also for a repeated call.
  * <p>
  * Arguments are compared by their runtime classes and their fields, at any depth and
  * regardless of Jackson annotations and settings. Collections are compared by their
@@ -77,7 +81,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Target({ ElementType.METHOD, ElementType.ANNOTATION_TYPE })
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
-@DistributedLock(inTransaction = true, whenBusy = WhenBusy.THROW)
+@LockedByRow
 public @interface Idempotent {
 
 	/**
@@ -85,7 +89,7 @@ public @interface Idempotent {
 	 * the method.
 	 * @return the name
 	 */
-	@AliasFor(annotation = DistributedLock.class, attribute = "name")
+	@AliasFor(annotation = LockedByRow.class, attribute = "name")
 	String name();
 
 	/**
@@ -94,7 +98,7 @@ public @interface Idempotent {
 	 * the user's identity.
 	 * @return the expression
 	 */
-	@AliasFor(annotation = DistributedLock.class, attribute = "key")
+	@AliasFor(annotation = LockedByRow.class, attribute = "key")
 	String key();
 
 	/**
@@ -102,7 +106,7 @@ public @interface Idempotent {
 	 * {@link DistributedLock#waitTime()}.
 	 * @return the wait time
 	 */
-	@AliasFor(annotation = DistributedLock.class, attribute = "waitTime")
+	@AliasFor(annotation = LockedByRow.class, attribute = "waitTime")
 	String waitTime() default "10s";
 
 	/**

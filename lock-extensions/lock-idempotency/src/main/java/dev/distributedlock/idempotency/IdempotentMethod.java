@@ -78,7 +78,8 @@ record IdempotentMethod(String name, DeclaredLock lock, Duration retention, Set<
 
 	/** Returns a locked method, empty if it is not idempotent. */
 	static Optional<IdempotentMethod> of(LockedMethod operation, DeclaredStrings strings) {
-		DeclarationSite site = operation.locks().get(0).declaration();
+		// Its lock follows those that are directly on the method.
+		DeclarationSite site = operation.locks().get(operation.locks().size() - 1).declaration();
 		return CalledMethod.overriddenBy(site.method(), site.type())
 			.flatMap(
 					(method) -> Stream.ofNullable(AnnotatedElementUtils.findMergedAnnotation(method, Idempotent.class)))
@@ -117,7 +118,7 @@ record IdempotentMethod(String name, DeclaredLock lock, Duration retention, Set<
 	private static DeclaredLock lock(Idempotent declared, LockedMethod operation, DeclarationSite site,
 			DeclaredStrings strings) {
 		String name = strings.resolve("name", declared.name(), site);
-		return operation.locks()
+		return operation.transactionScoped()
 			.stream()
 			.filter((lock) -> lock.definition().key().equals(declared.key()) && lock.definition().name().equals(name))
 			.findFirst()

@@ -93,16 +93,14 @@ final class IdempotentMethods implements RowLocks {
 	private boolean isOnlyForResults(String name) {
 		List<LockedMethod> all = new ArrayList<>();
 		this.operations.forEachClass((type, locked) -> all.addAll(locked.values()));
-		List<LockedMethod> users = all.stream()
-			.filter((operation) -> operation.inTransaction() && count(operation, name) > 0)
-			.toList();
+		List<LockedMethod> users = all.stream().filter((operation) -> count(operation, name) > 0).toList();
 		return !users.isEmpty() && users.stream()
 			.allMatch((operation) -> count(operation, name) == 1
 					&& of(operation).filter((method) -> method.name().equals(name)).isPresent());
 	}
 
 	private static long count(LockedMethod operation, String name) {
-		return operation.locks().stream().filter((lock) -> lock.definition().name().equals(name)).count();
+		return operation.transactionScoped().stream().filter((lock) -> lock.definition().name().equals(name)).count();
 	}
 
 	@Override

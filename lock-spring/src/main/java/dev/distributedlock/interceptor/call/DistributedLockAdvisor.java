@@ -16,11 +16,15 @@
 package dev.distributedlock.interceptor.call;
 
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.function.Supplier;
 
+import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockRegistry;
+import dev.distributedlock.LockRequest;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
+import dev.distributedlock.internal.call.LeaseGroup;
 import dev.distributedlock.internal.hook.LockTransactions;
 import dev.distributedlock.job.JobLocks;
 import dev.distributedlock.support.LockTemplate;
@@ -90,7 +94,8 @@ public final class DistributedLockAdvisor extends StaticMethodMatcherPointcutAdv
 	private @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		LockedMethod operation = this.operations.of(invocation);
 		if (operation.inTransaction()) {
-			return this.locksInTransaction.runInLine(operation, invocation);
+			return operation.leased().isEmpty() ? this.locksInTransaction.runInLine(operation, invocation)
+					: runInLineWithLeases(operation, invocation);
 		}
 		return switch (operation.returns()) {
 			case VALUE -> operation.job()
@@ -105,6 +110,21 @@ public final class DistributedLockAdvisor extends StaticMethodMatcherPointcutAdv
 			case FLOW -> CoroutineCall.flow(this.registry, this.reactiveTransactions, operation, invocation);
 			case COROUTINE -> CoroutineCall.suspending(this.registry, this.reactiveTransactions, operation, invocation);
 		};
+	}
+
+	private @Nullable Object runInLineWithLeases(LockedMethod operation, MethodInvocation invocation) throws Throwable {
+		List<LockRequest> requests = operation.requestsFor(invocation);
+		LeaseGroup held;
+		try {
+			held = template(invocation).acquire(operation.location(), requests, invocation.getArguments());
+		}
+		catch (LockBusyException ex) {
+			return operation.whenBusy().respond(ex);
+		}
+		// Only the inner advice knows whether a failure comes from the method.
+		try (held) {
+			return this.locksInTransaction.runInLine(operation, invocation);
+		}
 	}
 
 	JobLocks jobs() {

@@ -37,6 +37,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.interceptor.call.RowLocks.RowLock;
 import dev.distributedlock.interceptor.call.TransactionLine.Call;
+import dev.distributedlock.interceptor.declaration.DeclaredLock;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import dev.distributedlock.internal.NestedFailure;
@@ -180,21 +181,25 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 
 	private Wait startWait(LockedMethod operation, MethodInvocation invocation) {
 		RowLock row = this.rows.get().forCall(operation, invocation).orElse(null);
-		List<LockRequest> locks = operation.locks()
-			.stream()
+		List<DeclaredLock> declared = operation.transactionScoped();
+		List<LockRequest> locks = declared.stream()
 			.filter((lock) -> row == null || !this.rows.get().replaces(lock))
 			.flatMap((lock) -> lock.requestsFor(invocation).stream())
 			.toList();
 		List<LockRequest> all = new ArrayList<>(locks);
 		if (row != null && !all.contains(row.request())) {
 			// The first annotation gives the call its name and its limit of waiters.
-			all.add(this.rows.get().replaces(operation.locks().get(0)) ? 0 : all.size(), row.request());
+			all.add(this.rows.get().replaces(declared.get(0)) ? 0 : all.size(), row.request());
 		}
 		Call call = call(all);
 		// The first call in the line may be waiting for the caller's transaction to end.
 		boolean inLine = !TransactionSynchronizationManager.isActualTransactionActive();
 		if (inLine) {
-			this.transactions.get().beforeAcquire(operation.location(), all, invocation.getArguments());
+			// With a lease, it is that and not the row which protects what the method
+			// reads.
+			this.transactions.get()
+				.beforeAcquire(operation.location(), operation.leased().isEmpty() ? all : locks,
+						invocation.getArguments());
 		}
 		return new Wait(call, locks, row, inLine, this.tracer.get().startInTransaction(all));
 	}

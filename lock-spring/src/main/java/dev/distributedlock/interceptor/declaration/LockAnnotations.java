@@ -19,6 +19,7 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.interceptor.CalledMethod;
@@ -39,6 +41,7 @@ import org.springframework.core.annotation.AliasFor;
 import org.springframework.core.annotation.AnnotationConfigurationException;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotationPredicates;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 
@@ -78,7 +81,15 @@ public final class LockAnnotations {
 	}
 
 	private static boolean isDeclaredOn(AnnotatedElement element) {
-		return MergedAnnotations.from(element).isPresent(DistributedLock.class);
+		return hasLock(MergedAnnotations.from(element));
+	}
+
+	private static boolean hasLock(MergedAnnotations annotations) {
+		return annotations.isPresent(DistributedLock.class) || annotations.isPresent(LockedByRow.class);
+	}
+
+	private static Stream<MergedAnnotation<Annotation>> locksIn(MergedAnnotations annotations) {
+		return annotations.stream().filter(MergedAnnotationPredicates.typeIn(DistributedLock.class, LockedByRow.class));
 	}
 
 	/**
@@ -88,8 +99,7 @@ public final class LockAnnotations {
 	static List<InvalidLockDeclarationException> misplacedIn(Class<?> type) {
 		return TypeHierarchy.of(type)
 			.stream()
-			.flatMap((annotated) -> MergedAnnotations.from(annotated)
-				.stream(DistributedLock.class)
+			.flatMap((annotated) -> locksIn(MergedAnnotations.from(annotated))
 				.map((lock) -> InvalidLockDeclarationException.of(new Mistake(
 						"@" + lock.getRoot().getType().getSimpleName(), annotated.getName(), "the annotation",
 						"is on a type, where it has no effect: the methods would run without the lock",
@@ -102,12 +112,22 @@ public final class LockAnnotations {
 	 * @return the annotations, none if the method is not locked
 	 */
 	static List<DistributedLock> find(Method method, Class<?> type) {
-		List<MergedAnnotation<DistributedLock>> found = merged(method, type);
+		List<MergedAnnotation<Annotation>> found = merged(method, type);
 		found.forEach((lock) -> rejectIgnoredAttributes(lock, method, type));
-		return found.stream().map(MergedAnnotation::synthesize).toList();
+		return found.stream().map(LockAnnotations::synthesize).toList();
 	}
 
-	private static void rejectIgnoredAttributes(MergedAnnotation<DistributedLock> lock, Method method, Class<?> type) {
+	private static DistributedLock synthesize(MergedAnnotation<?> lock) {
+		if (lock.synthesize() instanceof DistributedLock declared) {
+			return declared;
+		}
+		Map<String, Object> attributes = new HashMap<>(lock.asMap());
+		attributes.put("inTransaction", true);
+		return MergedAnnotation.of(DistributedLock.class, attributes).synthesize();
+	}
+
+	private static void rejectIgnoredAttributes(MergedAnnotation<?> lock, Method method, Class<?> type) {
+		String target = (lock.getType() != LockedByRow.class) ? "DistributedLock" : "Idempotent";
 		// If the lock has a name or a key, 'value' and expressions probably have another
 		// purpose. Otherwise, each method would have its own lock.
 		boolean identified = !(lock.getString("name") + lock.getString("key")).isEmpty();
@@ -122,7 +142,8 @@ public final class LockAnnotations {
 				// aliases.
 				if (ATTRIBUTES.contains(name) && !(identified && name.equals(MergedAnnotation.VALUE))) {
 					throw site.invalid("has an annotation whose attribute '" + name + "' has no effect on its lock",
-							"Declare it with @AliasFor(annotation = DistributedLock.class) and the type that it has there, "
+							"Declare it with @AliasFor(annotation = " + target
+									+ ".class) and the type that it has there, "
 									+ "such as String for a duration. Rename it only if it is not meant for the lock. "
 									+ "See " + Guides.URL
 									+ "migration/own-aspect.md#keep-your-annotation-and-your-exception.");
@@ -167,10 +188,10 @@ public final class LockAnnotations {
 				written(method, type).stream().distinct().collect(Collectors.joining(", ")));
 	}
 
-	private static List<MergedAnnotation<DistributedLock>> merged(Method method, Class<?> type) {
+	private static List<MergedAnnotation<Annotation>> merged(Method method, Class<?> type) {
 		try {
 			MergedAnnotations onMethod = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
-			if (onMethod.isPresent(DistributedLock.class)) {
+			if (hasLock(onMethod)) {
 				return nearest(onMethod);
 			}
 			return ofLentMethod(method, type).map(LockAnnotations::nearest).orElseGet(List::of);
@@ -194,15 +215,13 @@ public final class LockAnnotations {
 		return CalledMethod.overriddenBy(method, type)
 			.filter((other) -> primitive || !other.getDeclaringClass().isAssignableFrom(method.getDeclaringClass()))
 			.map((other) -> MergedAnnotations.from(other, SearchStrategy.TYPE_HIERARCHY))
-			.filter((annotations) -> annotations.isPresent(DistributedLock.class))
+			.filter(LockAnnotations::hasLock)
 			.findFirst();
 	}
 
-	private static List<MergedAnnotation<DistributedLock>> nearest(MergedAnnotations annotations) {
-		MergedAnnotation<DistributedLock> nearest = annotations.get(DistributedLock.class);
-		return annotations.stream(DistributedLock.class)
-			.filter((lock) -> lock.getAggregateIndex() == nearest.getAggregateIndex())
-			.toList();
+	private static List<MergedAnnotation<Annotation>> nearest(MergedAnnotations annotations) {
+		int nearest = locksIn(annotations).mapToInt(MergedAnnotation::getAggregateIndex).min().orElseThrow();
+		return locksIn(annotations).filter((lock) -> lock.getAggregateIndex() == nearest).toList();
 	}
 
 }

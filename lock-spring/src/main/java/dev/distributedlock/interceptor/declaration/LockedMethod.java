@@ -25,18 +25,24 @@ import org.aopalliance.intercept.MethodInvocation;
  *
  * @param location the method, for messages
  * @param locks the locks in declaration order
+ * @param leased those of them that have a lease, and are acquired before the transaction
  * @param whenBusy how to handle a call that does not get its locks
  * @param returns when a call ends
  * @param returnType the return type, as resolved for the bean class
  * @param job whether the method is a scheduled job
  * @param results checks what the method returns or publishes
  */
-public record LockedMethod(String location, List<DeclaredLock> locks, BusyPolicy whenBusy, ReturnStyle returns,
-		Class<?> returnType, boolean job, UnfinishedWork results) {
+public record LockedMethod(String location, List<DeclaredLock> locks, List<DeclaredLock> leased, BusyPolicy whenBusy,
+		ReturnStyle returns, Class<?> returnType, boolean job, UnfinishedWork results) {
 
-	/** Returns whether the locks are scoped to the current transaction. */
+	/** Returns whether any lock is scoped to the current transaction. */
 	public boolean inTransaction() {
-		return this.locks.get(0).inTransaction();
+		return this.leased.size() < this.locks.size();
+	}
+
+	/** Returns the locks that are scoped to the current transaction. */
+	public List<DeclaredLock> transactionScoped() {
+		return this.leased.isEmpty() ? this.locks : this.locks.stream().filter(DeclaredLock::inTransaction).toList();
 	}
 
 	/** Returns whether this method declares all locks of another one. */
@@ -45,13 +51,13 @@ public record LockedMethod(String location, List<DeclaredLock> locks, BusyPolicy
 	}
 
 	/**
-	 * Returns the lock requests of one call.
+	 * Returns the requests for the leases of one call.
 	 * @param invocation the call
 	 * @return the requests
 	 */
 	public List<LockRequest> requestsFor(MethodInvocation invocation) {
-		return (this.locks.size() == 1) ? this.locks.get(0).requestsFor(invocation)
-				: this.locks.stream().flatMap((lock) -> lock.requestsFor(invocation).stream()).toList();
+		return (this.leased.size() == 1) ? this.leased.get(0).requestsFor(invocation)
+				: this.leased.stream().flatMap((lock) -> lock.requestsFor(invocation).stream()).toList();
 	}
 
 }

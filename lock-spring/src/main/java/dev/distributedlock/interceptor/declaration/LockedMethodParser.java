@@ -50,29 +50,23 @@ final class LockedMethodParser {
 			.toList();
 		boolean skips = annotations.stream().anyMatch((lock) -> lock.whenBusy() == WhenBusy.SKIP);
 		return new LockedMethod(declaration.location(), locks,
+				locks.stream().filter((lock) -> !lock.inTransaction()).toList(),
 				(skips) ? BusyPolicy.skip(style, declaration) : BusyPolicy.THROW, style,
 				KotlinFunctions.genericReturnType(method, type).toClass(), job,
 				new UnfinishedWork(declaration.location()));
 	}
 
-	/**
-	 * Checks that either all locks of a method are transaction-scoped, or none is.
-	 */
 	private static void checkInTransaction(List<DistributedLock> annotations, ReturnStyle style,
 			DeclarationSite declaration) {
 		if (annotations.stream().noneMatch(DistributedLock::inTransaction)) {
 			return;
-		}
-		if (!annotations.stream().allMatch(DistributedLock::inTransaction)) {
-			throw declaration.invalid("inTransaction", "true", "differs between the locks of one method",
-					"Put the lease-based locks on a separate method that calls this one.");
 		}
 		if (style != ReturnStyle.VALUE) {
 			throw declaration.invalid(
 					"may still be running after it has returned, when the transaction that holds its lock has ended",
 					"Return the value itself.");
 		}
-		annotations.forEach((lock) -> rejectLease(lock, declaration));
+		annotations.stream().filter(DistributedLock::inTransaction).forEach((lock) -> rejectLease(lock, declaration));
 	}
 
 	private static void rejectLease(DistributedLock lock, DeclarationSite declaration) {

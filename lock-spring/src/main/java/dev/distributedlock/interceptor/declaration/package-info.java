@@ -19,7 +19,7 @@
  *
  * <pre>
  * LockedMethodSource      the locked methods of a class, cached by method and class
- * LockAnnotations          finds the annotations of a method
+ * LockAnnotations          finds the annotations of a method, also LockedByRow
  * LockedMethodParser      converts all annotations of a method to a LockedMethod
  *   DeclaredLockParser     converts one annotation to a DeclaredLock; DeclaredStrings
  *   JobCheck               the rules for scheduled jobs

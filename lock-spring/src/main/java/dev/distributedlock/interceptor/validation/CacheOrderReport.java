@@ -66,7 +66,7 @@ final class CacheOrderReport implements StartupCheck {
 	private void report(AbstractPointcutAdvisor caches, int locks) {
 		Set<String> methods = new TreeSet<>();
 		this.operations.forEachClass((type, locked) -> locked.forEach((method, operation) -> {
-			if (!operation.inTransaction() && caches.getPointcut().getMethodMatcher().matches(method, type)) {
+			if (!operation.leased().isEmpty() && caches.getPointcut().getMethodMatcher().matches(method, type)) {
 				methods.add(operation.location());
 			}
 		}));

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.declaration.DeclaredLock;
+import dev.distributedlock.interceptor.declaration.LockedByRow;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import dev.distributedlock.internal.Guides;
 import org.slf4j.Logger;
@@ -47,8 +48,6 @@ final class LookalikeLocks implements StartupCheck {
 
 	/** What an aspect may have put between a prefix and a key. */
 	private static final List<String> SEPARATORS = List.of(":", "", "_", "-", ".", "/", "#");
-
-	private static final String IDEMPOTENT = "dev.distributedlock.idempotency.Idempotent";
 
 	private final LockedMethodSource operations;
 
@@ -74,7 +73,13 @@ final class LookalikeLocks implements StartupCheck {
 		return locks.collect(Collectors.groupingBy(by, TreeMap::new, Collectors.toList()));
 	}
 
-	private static void checkPlaces(String name, List<DeclaredLock> locks, DeclarationErrors mistakes) {
+	private static void checkPlaces(String name, List<DeclaredLock> all, DeclarationErrors mistakes) {
+		// A method that declares both kinds excludes all others.
+		List<DeclaredLock> locks = all.stream()
+			.filter((lock) -> all.stream()
+				.noneMatch((other) -> other.inTransaction() != lock.inTransaction()
+						&& other.declaration().method().equals(lock.declaration().method())))
+			.toList();
 		List<String> inTransaction = locations(locks.stream().filter(DeclaredLock::inTransaction));
 		List<String> withLease = locations(locks.stream().filter((lock) -> !lock.inTransaction()));
 		if (inTransaction.isEmpty() || withLease.isEmpty()) {
@@ -150,8 +155,9 @@ final class LookalikeLocks implements StartupCheck {
 			.sorted(Comparator.comparing(DeclarationSite::qualifiedLocation))
 			.toList();
 		// The name of an idempotent method identifies results, not shared data.
-		if (certain
-				&& sites.stream().noneMatch((site) -> AnnotatedElementUtils.isAnnotated(site.method(), IDEMPOTENT))) {
+		if (certain && locks.stream()
+			.noneMatch((declared) -> declared.inTransaction()
+					&& AnnotatedElementUtils.isAnnotated(declared.declaration().method(), LockedByRow.class))) {
 			mistakes.add(sites.get(0).invalid("the lock '" + lock + "'", problem, remedy));
 		}
 		else {

@@ -90,6 +90,17 @@ class Bank {
 
 	}
 
+	/** Has no version, so only a lock protects it. */
+	@Entity(name = "wallet")
+	static class Wallet {
+
+		@Id
+		long id;
+
+		long cents;
+
+	}
+
 	/** The table of the handwritten key. */
 	@Entity(name = "processed")
 	static class Processed {

@@ -13,6 +13,7 @@ import com.example.shop.recipes.Donations.Thanks;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockMonitor;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StaleTokenException;
 import dev.distributedlock.idempotency.IdempotencyMismatchException;
 import dev.distributedlock.leader.LeaderElection;
@@ -79,6 +80,26 @@ class RecipesTests {
 		assertThat(count("payment where order_id = 42")).isOne();
 		assertThat(payments.pay(42, 100)).isEqualTo("receipt of 42");
 		assertThatExceptionOfType(IdempotencyMismatchException.class).isThrownBy(() -> payments.pay(42, 200));
+	}
+
+	@Test
+	void walletIsDebitedOnceForEachKey(@Autowired Wallets wallets) {
+		this.jdbc.sql("insert into account values (7, 1000)").update();
+		try {
+			LockRace.on(wallets).run(8, (each, caller) -> each.pay("key-" + caller / 2, 7, 100)).assertAllReturned();
+			assertThat(wallets.pay("last", 7, 100)).isEqualTo(500);
+			try (var outage = this.locks.partition()) {
+				this.locks.skipWaits();
+				assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> wallets.pay("last", 7, 100));
+			}
+			assertThat(wallets.pay("last", 7, 100)).isEqualTo(500);
+			this.jdbc.sql("update distributed_lock_fence set fence = ? where lock_key = 'wallets:7'").param(Long.MAX_VALUE).update();
+			assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> wallets.pay("stale", 7, 100));
+			assertThat(count("account where id = 7 and cents = 500")).isOne();
+		}
+		finally {
+			this.jdbc.sql("delete from account where id = 7").update();
+		}
 	}
 
 	@Test
