@@ -19,7 +19,6 @@ import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Set;
-import java.util.function.Supplier;
 
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
@@ -53,17 +52,13 @@ final class IdempotencyAdvisor extends StaticMethodMatcherPointcutAdvisor {
 
 	private final transient IdempotentMethods methods;
 
-	private final transient Supplier<IdempotentCalls> calls;
-
 	/**
 	 * Creates an advisor.
 	 * @param order the order of the lock advice, inside which this one runs
 	 */
-	IdempotencyAdvisor(LockedMethodSource operations, IdempotentMethods methods, Supplier<IdempotentCalls> calls,
-			int order) {
+	IdempotencyAdvisor(LockedMethodSource operations, IdempotentMethods methods, int order) {
 		this.operations = operations;
 		this.methods = methods;
-		this.calls = calls;
 		setOrder(order);
 		setClassFilter(methods::register);
 		setAdvice((MethodInterceptor) this::invoke);
@@ -78,9 +73,7 @@ final class IdempotencyAdvisor extends StaticMethodMatcherPointcutAdvisor {
 		IdempotentCall.restartHere((ProxyMethodInvocation) call);
 		while (true) {
 			try {
-				Object result = runTransaction(((ProxyMethodInvocation) call).invocableClone());
-				this.calls.get().purgeAfterCall();
-				return result;
+				return runTransaction(((ProxyMethodInvocation) call).invocableClone());
 			}
 			catch (IdempotentCall.Restart ex) {
 				// The method has not begun, and its wait time has not elapsed.

@@ -15,8 +15,6 @@
  */
 package dev.distributedlock.idempotency;
 
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.List;
 
 import javax.sql.DataSource;
@@ -24,24 +22,20 @@ import javax.sql.DataSource;
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.settings.DatabaseSchema;
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
-import dev.distributedlock.autoconfigure.store.StartupDatabase;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
-import dev.distributedlock.autoconfigure.store.TableCreation;
-import dev.distributedlock.idempotency.IdempotentCalls.Databases;
 import dev.distributedlock.idempotency.IdempotentCalls.Outcomes;
 import dev.distributedlock.interceptor.call.DistributedLockAdvisor;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
-import dev.distributedlock.internal.Guides;
 import dev.distributedlock.internal.Internal;
 import dev.distributedlock.internal.concurrent.TimerThread;
-import dev.distributedlock.internal.jdbc.UniqueKey;
-import dev.distributedlock.store.jdbc.autoconfigure.ApplicationDataSource;
 import dev.distributedlock.store.jdbc.autoconfigure.JdbcLockStoreProperties;
 import dev.distributedlock.store.jdbc.autoconfigure.TransactionDatabase;
 import dev.distributedlock.web.LockProblem;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import jakarta.persistence.EntityManagerFactory;
 import jakarta.servlet.http.HttpServletResponse;
+import org.hibernate.Session;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -53,18 +47,15 @@ import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.jdbc.DatabaseDriver;
-import org.springframework.boot.jdbc.init.PlatformPlaceholderDatabaseDriverResolver;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
-import org.springframework.core.io.ClassPathResource;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
-import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
@@ -81,8 +72,6 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 @Internal
 public final class IdempotencyAutoConfiguration {
 
-	private static final String TABLE_PROPERTY = "distributed-lock.idempotency.table";
-
 	@Bean("dev.distributedlock.idempotentMethods")
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static IdempotentMethods distributedLockIdempotentMethods(LockedMethodSource operations,
@@ -93,8 +82,20 @@ public final class IdempotencyAutoConfiguration {
 	@Bean("dev.distributedlock.idempotencyAdvisor")
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static IdempotencyAdvisor distributedLockIdempotencyAdvisor(LockedMethodSource operations,
-			IdempotentMethods methods, ObjectProvider<IdempotentCalls> calls, DistributedLockAdvisor locks) {
-		return new IdempotencyAdvisor(operations, methods, calls::getObject, locks.getOrder());
+			IdempotentMethods methods, DistributedLockAdvisor locks) {
+		return new IdempotencyAdvisor(operations, methods, locks.getOrder());
+	}
+
+	@Bean("dev.distributedlock.idempotentMethodBodyAdvisor")
+	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+	static MethodBodyAdvisor distributedLockIdempotentMethodBodyAdvisor(IdempotencyAdvisor outer) {
+		return new MethodBodyAdvisor(outer.getPointcut());
+	}
+
+	@Bean("dev.distributedlock.idempotentMethodBodyPlacement")
+	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+	static MethodBodyAdvisor.Placement distributedLockIdempotentMethodBodyPlacement() {
+		return new MethodBodyAdvisor.Placement();
 	}
 
 	@Bean("dev.distributedlock.idempotencyStartup")
@@ -108,8 +109,8 @@ public final class IdempotencyAutoConfiguration {
 	@Lazy
 	IdempotentCalls distributedLockIdempotentCalls(ObjectProvider<TransactionDatabase> available,
 			DistributedLockProperties general, JdbcLockStoreProperties properties, IdempotencyProperties idempotency,
-			ObjectProvider<JsonMapper> json, ObjectProvider<Outcomes> outcomes, BeanFactory beans,
-			Environment environment) {
+			ObjectProvider<JsonMapper> json, ObjectProvider<Outcomes> outcomes, ObjectProvider<Tenants> tenancy,
+			BeanFactory beans, Environment environment) {
 		TransactionDatabase database = available.getIfAvailable(() -> {
 			throw new StoreStartupException("@Idempotent needs a relational database, but the application has none.",
 					"Add a dependency on 'org.springframework.boot:spring-boot-starter-jdbc', and set 'spring.datasource.*' or define a DataSource bean.",
@@ -117,62 +118,27 @@ public final class IdempotencyAutoConfiguration {
 		});
 		DataSource dataSource = database.dataSource();
 		ResultTable results = new ResultTable(
-				DatabaseSchema.configuredTable(properties.schema(), TABLE_PROPERTY, idempotency.table()), dataSource);
-		database.prepare(() -> prepare(results, database, properties));
-		Databases databases = (database.atStartup() == StartupDatabase.NONE) ? Databases.NO_DEFAULT
-				: ApplicationDataSource.isRouting(dataSource) ? Databases.DEFAULT_AND_OTHERS : Databases.ONE;
+				DatabaseSchema.configuredTable(properties.schema(), IdempotencyProperties.TABLE, idempotency.table()),
+				dataSource);
+		Tenants tenants = tenancy.getIfAvailable(() -> Tenants.NONE);
+		boolean hasDefault = new ResultTableSetup(results, database, properties).prepare(tenants);
 		List<Outcomes> all = outcomes.stream().toList();
-		return new IdempotentCalls(results, new RowClaims(database, results), databases,
+		return new IdempotentCalls(results, new RowClaims(database, results), tenants,
+				new ExpiredResults(results, dataSource, hasDefault),
 				new StoredRequests(general.secret(), idempotency.otherSecrets()),
 				new ResultJson(json.getIfAvailable(JsonMapper::shared), Jackson2Responses.find(beans, environment)),
 				(name, outcome, calls) -> all.forEach((each) -> each.add(name, outcome, calls)));
 	}
 
-	private void prepare(ResultTable results, TransactionDatabase database, JdbcLockStoreProperties properties) {
-		DataSource dataSource = database.dataSource();
-		if (properties.createsTables(dataSource)) {
-			String script = new PlatformPlaceholderDatabaseDriverResolver()
-				.withDriverPlatform(DatabaseDriver.MARIADB, "mysql")
-				.withDriverPlatform(DatabaseDriver.H2, "postgresql")
-				.resolveAll(dataSource, "schema-@@platform@@.sql")
-				.get(0);
-			ResourceDatabasePopulator table = new ResourceDatabasePopulator(
-					DatabaseSchema.rename(new ClassPathResource(script, getClass()), ResultTable.NAME, results.name()));
-			// If this fails, either the table already exists or reading it will fail as
-			// well.
-			table.setContinueOnError(true);
-			TableCreation.ifMissing(dataSource, results.name(), () -> table.execute(dataSource));
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass({ Session.class, EntityManagerHolder.class })
+	static final class HibernateConfiguration {
+
+		@Bean("dev.distributedlock.idempotencyTenants")
+		HibernateTenants distributedLockIdempotencyTenants(ObjectProvider<EntityManagerFactory> factories) {
+			return new HibernateTenants(factories);
 		}
-		try (Connection connection = dataSource.getConnection()) {
-			boolean before = connection.getAutoCommit();
-			// The checks tolerate some failures, which would abort a transaction.
-			connection.setAutoCommit(true);
-			try {
-				database.check(connection, results.name(), results::checkLocking);
-				results.checkAccess(connection);
-			}
-			finally {
-				connection.setAutoCommit(before);
-			}
-		}
-		catch (SQLException ex) {
-			if (UniqueKey.UNFIT_TABLE.equals(ex.getSQLState())) {
-				throw new StoreStartupException("@Idempotent cannot recognize repeated calls. " + ex.getMessage(),
-						"Repair the table; see " + UniqueKey.GUIDE, ex);
-			}
-			throw new StoreStartupException(
-					"The results of idempotent calls cannot be stored in the application's database: "
-							+ ex.getMessage(),
-					"Create the table '" + results.name() + "' as shown in " + Guides.URL
-							+ "guides/idempotency.md#2-create-the-table, or set "
-							+ "'distributed-lock.jdbc.initialize-schema' to 'always'. "
-							+ "If you have its predecessor 'idempotent_answer', rename that instead, and its column "
-							+ "'answer' to 'result': with an empty table, retries run again. "
-							+ "If the table has another schema or name, set '" + DatabaseSchema.PROPERTY + "' or '"
-							+ TABLE_PROPERTY + "'. Its columns must match those in the script. "
-							+ "The user needs select, insert, update and delete on it.",
-					ex);
-		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -32,6 +32,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("distributed-lock.idempotency")
 record IdempotencyProperties(@DefaultValue(ResultTable.NAME) String table, @DefaultValue List<String> otherSecrets) {
 
+	static final String TABLE = "distributed-lock.idempotency.table";
+
 	static final String OTHER_SECRETS = "distributed-lock.idempotency.other-secrets";
 
 	/** Omits the secrets. */

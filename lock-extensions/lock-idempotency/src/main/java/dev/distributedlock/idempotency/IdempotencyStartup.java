@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.idempotency.IdempotentCalls.Databases;
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import dev.distributedlock.interceptor.validation.SelfInvocations;
@@ -91,26 +90,10 @@ final class IdempotencyStartup implements SmartInitializingSingleton, AutoClosea
 		methods.keySet()
 			.forEach((name) -> List.of("run", "repeated", "rejected")
 				.forEach((outcome) -> prepared.outcomes().add(name, outcome, 0)));
-		if (prepared.databases() == Databases.NO_DEFAULT) {
-			return;
-		}
 		Duration retention = Collections.min(methods.values().stream().map(IdempotentMethod::retention).toList());
-		Runnable purge = () -> purge(prepared.results(), retention);
+		Runnable purge = () -> prepared.expired().deleteIfDue(retention, () -> !this.closed);
 		this.timer.after(FIRST_PURGE_NANOS, purge);
 		this.timer.every(TimeUnit.HOURS.toNanos(1), purge);
-	}
-
-	private void purge(ResultTable results, Duration retention) {
-		try {
-			results.purgeIfDue(retention, () -> !this.closed);
-		}
-		catch (RuntimeException ex) {
-			if (!this.closed) {
-				logger.warn(
-						"Expired results could not be deleted from the table '{}'. The next attempt is within an hour",
-						results.name(), ex);
-			}
-		}
 	}
 
 	private static void add(IdempotentMethod method, Map<String, IdempotentMethod> methods) {

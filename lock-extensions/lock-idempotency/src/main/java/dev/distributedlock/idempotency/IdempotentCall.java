@@ -18,6 +18,7 @@ package dev.distributedlock.idempotency;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockBusyException;
@@ -27,6 +28,7 @@ import dev.distributedlock.idempotency.Claim.StoredResult;
 import dev.distributedlock.idempotency.RowClaims.Scope;
 import dev.distributedlock.idempotency.RowClaims.Wait;
 import dev.distributedlock.interceptor.call.RowLocks.RowLock;
+import dev.distributedlock.interceptor.call.RowLocks.RowReporter;
 import dev.distributedlock.store.jdbc.TransactionLocks;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -75,8 +77,6 @@ final class IdempotentCall implements RowLock {
 
 	private Claim claim = Claim.Outcome.BUSY;
 
-	private @Nullable String mismatch;
-
 	/**
 	 * Creates a call.
 	 * @param skips whether a busy call returns instead of throwing an exception
@@ -99,15 +99,15 @@ final class IdempotentCall implements RowLock {
 	public boolean acquire(MethodInvocation call, Supplier<Duration> left, boolean contended)
 			throws InterruptedException {
 		TransactionStatus transaction = requireTransaction();
+		List<Object> tenants = this.calls.tenants().current();
 		// Before the method runs, which may change its arguments.
 		this.request = RequestDigests.of(this.method.lock().declaration().method(), this.key.toString(),
-				call.getArguments(), this.method.ignored());
+				call.getArguments(), this.method.ignored(), tenants);
 		boolean own = canRestart(call, transaction);
 		this.claim = this.calls.claim(this.id, this.method, transaction, scope(own),
 				new Wait(left, contended ? Duration.ZERO : MIN_WAIT));
 		if (this.claim.isSettled()) {
-			this.mismatch = (this.claim instanceof StoredResult known)
-					? this.calls.mismatch(known, this.request).orElse(null) : null;
+			this.calls.expired().deleteSomeAfterCommit(!tenants.isEmpty());
 			return true;
 		}
 		// The rollback would detach entities, whose changes would then be lost.
@@ -121,11 +121,6 @@ final class IdempotentCall implements RowLock {
 	@Override
 	public boolean hasResult() {
 		return this.claim instanceof StoredResult;
-	}
-
-	@Override
-	public Optional<String> mismatch() {
-		return Optional.ofNullable(this.mismatch);
 	}
 
 	/** Marks the point at which a {@link Restart} is handled. */
@@ -175,9 +170,25 @@ final class IdempotentCall implements RowLock {
 	}
 
 	@Override
-	public @Nullable Object invoke(MethodInvocation call) throws Throwable {
-		return (this.claim instanceof StoredResult known) ? this.calls.repeat(known, this.mismatch == null, this.method)
-				: this.calls.run(this.id, this.request, this.method, call);
+	public @Nullable Object proceed(MethodInvocation call, RowReporter reporter) throws Throwable {
+		return (this.claim instanceof StoredResult known) ? replay(known, call, reporter)
+				: this.calls.run(this.id, this.request, this.method, call, () -> reporter.running(request()));
+	}
+
+	private @Nullable Object replay(StoredResult known, MethodInvocation call, RowReporter reporter) throws Throwable {
+		AtomicBoolean replayed = new AtomicBoolean();
+		Object result = MethodBodyAdvisor.proceed(call, (body) -> {
+			Optional<String> mismatch = this.calls.mismatch(known, this.request);
+			mismatch.ifPresent((difference) -> reporter.rejected(request(), difference));
+			Object stored = this.calls.repeat(known, mismatch.isEmpty(), this.method);
+			reporter.replayed(request());
+			replayed.set(true);
+			return stored;
+		});
+		// A row of version 1 has what the advice returned, which must not be changed
+		// twice.
+		return (replayed.get() && StoredRequests.isOfVersion1(known.request()))
+				? this.calls.json().read(this.method, known.json()) : result;
 	}
 
 	/**

@@ -17,9 +17,12 @@ package dev.distributedlock.idempotency;
 
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
+import java.security.Principal;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -39,15 +42,21 @@ import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ObjectUtils;
 import org.springframework.util.StringUtils;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
 
 /**
  * What identifies a request apart from its key: a line with a digest for each parameter,
- * for each path of fields below it, and for the user.
+ * for each path of fields below it, and for the user and the tenant.
  */
 final class RequestDigests {
 
 	private static final boolean SECURITY = ClassUtils.isPresent(
 			"org.springframework.security.core.context.SecurityContextHolder", RequestDigests.class.getClassLoader());
+
+	private static final boolean SERVLETS = Stream
+		.of("jakarta.servlet.http.HttpServletRequest", "org.springframework.web.context.request.RequestContextHolder")
+		.allMatch((type) -> ClassUtils.isPresent(type, RequestDigests.class.getClassLoader()));
 
 	static final int DIGEST_LENGTH = 16;
 
@@ -56,18 +65,32 @@ final class RequestDigests {
 
 	private static final String ORIGIN = "@origin";
 
+	/** The user whom the servlet container has signed in. */
+	private static final String PRINCIPAL = "@principal";
+
+	private static final String TENANT = "@tenant";
+
+	private static final String TENANT_IN_KEY = ". If tenants can have equal keys, put the tenant into the key";
+
 	private static final int MAX_REPORTED = 10;
 
 	private RequestDigests() {
+	}
+
+	/** Returns the digests of a call without a tenant. */
+	static String of(Method method, String key, @Nullable Object[] arguments, Set<String> ignored) {
+		return of(method, key, arguments, ignored, List.of());
 	}
 
 	/**
 	 * Returns the digests of a call.
 	 * @param key the key of the call, which is the salt of the digests
 	 * @param ignored the paths in the arguments that are left out
+	 * @param tenants the {@linkplain Tenants#current() tenants} of the call
 	 * @throws IllegalStateException if an argument is not a value
 	 */
-	static String of(Method method, String key, @Nullable Object[] arguments, Set<String> ignored) {
+	static String of(Method method, String key, @Nullable Object[] arguments, Set<String> ignored,
+			List<Object> tenants) {
 		Map<String, String> found = new TreeMap<>();
 		try {
 			for (int i = 0; i < arguments.length; i++) {
@@ -77,6 +100,13 @@ final class RequestDigests {
 			if (SECURITY) {
 				found.put(USER, user());
 				found.put(ORIGIN, origin());
+			}
+			if (SERVLETS && found.getOrDefault(USER, "").isEmpty()) {
+				principal().ifPresent((name) -> found.put(PRINCIPAL, name));
+			}
+			if (!tenants.isEmpty()) {
+				// A set, because the units have no order, and another one may be added.
+				found.put(TENANT, Users.originOf(() -> Map.of("tenant", Set.copyOf(tenants))).toString());
 			}
 		}
 		catch (UnreadableException ex) {
@@ -96,27 +126,45 @@ final class RequestDigests {
 	}
 
 	/**
-	 * Returns whether two requests have the same user, and differ at most by parameters
+	 * Returns whether two requests have the same caller, and differ at most by parameters
 	 * and fields that a deployment has added. Within one version they are then equal,
 	 * because a request with more paths has a different class, size or {@code null} at a
 	 * path that both have.
 	 */
 	static boolean isSame(String request, String other) {
-		return request.startsWith(" ") == other.startsWith(" ")
-				&& isExtended(request.lines().collect(Collectors.toSet()), other.lines().collect(Collectors.toSet()));
+		if (request.equals(other)) {
+			return true;
+		}
+		Map<String, String> one = byPath(request);
+		Map<String, String> two = byPath(other);
+		return areEqual(one, two, USER, PRINCIPAL, TENANT) && isExtended(one.entrySet(), two.entrySet());
+	}
+
+	private static boolean areEqual(Map<String, String> one, Map<String, String> two, String... paths) {
+		return Stream.of(paths).allMatch((path) -> Objects.equals(one.get(path), two.get(path)));
+	}
+
+	/** Returns a request without the lines that version 1 does not have. */
+	static String inVersion1(String request) {
+		return request.lines()
+			.filter((line) -> !line.startsWith(PRINCIPAL + " ") && !line.startsWith(TENANT + " "))
+			.collect(Collectors.joining("\n"));
 	}
 
 	/** Names what differs between two requests, without any value. */
 	static String difference(String request, String other) {
 		Map<String, String> one = byPath(request);
 		Map<String, String> two = byPath(other);
-		if (!Objects.equals(one.get(USER), two.get(USER))) {
+		if (!areEqual(one, two, TENANT)) {
+			return "another tenant" + TENANT_IN_KEY;
+		}
+		if (!areEqual(one, two, USER, PRINCIPAL)) {
 			return "another user";
 		}
 		Set<String> paths = new TreeSet<>(one.keySet());
 		paths.removeIf((path) -> !two.containsKey(path) || Objects.equals(one.get(path), two.get(path)));
 		if (paths.contains(ORIGIN)) {
-			return "a user of another issuer or tenant";
+			return "a user of another issuer or tenant" + TENANT_IN_KEY;
 		}
 		if (!paths.isEmpty()) {
 			return "another value for " + summary(paths);
@@ -165,6 +213,19 @@ final class RequestDigests {
 					+ "principal implement AuthenticatedPrincipal");
 		}
 		return name;
+	}
+
+	/** Called only if the application has servlets. */
+	private static Optional<String> principal() {
+		try {
+			return (RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes current)
+					? Optional.ofNullable(current.getRequest().getUserPrincipal()).map(Principal::getName)
+					: Optional.empty();
+		}
+		// A task may have the attributes of a request that has ended.
+		catch (IllegalStateException ex) {
+			return Optional.empty();
+		}
 	}
 
 	/** Names are unique only within an issuer or a tenant. */

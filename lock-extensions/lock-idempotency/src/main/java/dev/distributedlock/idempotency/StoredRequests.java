@@ -37,11 +37,18 @@ import org.springframework.util.StringUtils;
 /*-
  * The ID of a row never depends on the secret. Otherwise a call would not find its row after a
  * change, and would run again.
+ *
+ * The last line is the version, which must rise if any request gets other digests. Version 1 has
+ * no such line, and takes it for a parameter that was added.
  */
 final class StoredRequests {
 
 	/** The path of a line that shows which secret a row was stored with. */
 	private static final String SECRET = "@secret";
+
+	private static final String VERSION = "\n@version ";
+
+	private static final String CURRENT = VERSION + 2;
 
 	private static final Logger logger = LoggerFactory.getLogger(StoredRequests.class);
 
@@ -80,13 +87,29 @@ final class StoredRequests {
 
 	/** Returns what is stored for a request. */
 	String toStored(String request) {
-		return (this.key != null) ? protect(this.key, request) : request;
+		return ((this.key != null) ? protect(this.key, request) : request) + CURRENT;
+	}
+
+	static boolean isOfVersion1(String stored) {
+		return !stored.contains(VERSION);
 	}
 
 	/**
 	 * Returns what the stored request had instead of this one, empty if it is the same.
 	 */
 	Optional<String> difference(String stored, String request) {
+		if (isOfVersion1(stored)) {
+			return compare(stored, RequestDigests.inVersion1(request));
+		}
+		return stored.endsWith(CURRENT) ? compare(stored.substring(0, stored.length() - CURRENT.length()), request)
+				: Optional
+					.of("a later version of this library, so the calls cannot be compared. Upgrade this instance");
+	}
+
+	private Optional<String> compare(String stored, String request) {
+		if (stored.equals(request)) {
+			return Optional.empty();
+		}
 		String secret = RequestDigests.byPath(stored).get(SECRET);
 		String comparable = request;
 		if (secret != null) {

@@ -110,19 +110,20 @@ class IdempotentTests {
 				payment.days 0TV4y03Wr9pmBCFR
 				payment.extras -uexQYOs7M9T9Ruz
 				payment.items CMOWTVeAgW0qoxzE
-				payment.voucher MZ9kbt8ZeAf6iAFG"""));
+				payment.voucher MZ9kbt8ZeAf6iAFG
+				@version 2"""));
 	}
 
 	@Test
 	void storedFormatWithASecretDoesNotChange() {
 		assertThat(new StoredRequests("secret", List.of("other")).toStored("id Qb49trIU4qniEd1V"))
-			.isEqualTo("id 1a-altRVvosoE4vC\n@secret YHohxgi9t0Vd6Niv");
+			.isEqualTo("id 1a-altRVvosoE4vC\n@secret YHohxgi9t0Vd6Niv\n@version 2");
 	}
 
 	@Test
 	void resultThatWasStoredWithoutTheOriginOfItsUserIsReplayed() {
 		this.runner.run((context) -> {
-			String earlier = stored(context, "request").replaceFirst("@origin .*\n", "");
+			String earlier = stored(context, "request").replaceAll("@origin .*\n|\n@version 2", "");
 			new JdbcTemplate(context.getBean(DataSource.class)).update("update distributed_lock_result set request = ?",
 					earlier);
 			assertThat(stored(context, "request")).isEqualTo(earlier).doesNotContain("@origin");

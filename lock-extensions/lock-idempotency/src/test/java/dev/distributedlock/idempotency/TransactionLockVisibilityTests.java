@@ -49,6 +49,7 @@ import dev.distributedlock.autoconfigure.actuate.endpoint.LocksEndpointAutoConfi
 import dev.distributedlock.autoconfigure.observation.LockMetricsAutoConfiguration;
 import dev.distributedlock.autoconfigure.settings.LockProperties;
 import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
+import dev.distributedlock.interceptor.call.TransactionLockAdvisor;
 import dev.distributedlock.store.jdbc.autoconfigure.TransactionLocksAutoConfiguration;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -191,12 +192,13 @@ class TransactionLockVisibilityTests {
 		this.runner.run((context) -> {
 			Bank bank = context.getBean(Bank.class);
 			Advised proxy = (Advised) bank;
-			proxy.addAdvice(proxy.getAdvisorCount() - 1, (MethodInterceptor) (call) -> {
-				if (call.getArguments()[0].equals("mallory")) {
-					throw new SecurityException("planned by test");
-				}
-				return "cached";
-			});
+			proxy.addAdvice(proxy.indexOf(context.getBean(TransactionLockAdvisor.class)),
+					(MethodInterceptor) (call) -> {
+						if (call.getArguments()[0].equals("mallory")) {
+							throw new SecurityException("planned by test");
+						}
+						return "cached";
+					});
 			assertThat(bank.withdraw("alice", () -> "ran")).isEqualTo("cached");
 			assertThatExceptionOfType(SecurityException.class).isThrownBy(() -> bank.skip("mallory"));
 			assertThat(attempts(context, "savings")).isEmpty();

@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.interceptor.declaration.DeclaredLock;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
-import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Transaction-scoped locks that a call acquires by writing a row of its own, instead of
@@ -61,11 +61,8 @@ public interface RowLocks {
 	 */
 	Optional<RowLock> forCall(LockedMethod operation, MethodInvocation invocation);
 
-	/**
-	 * The row of one call, used only by its thread. It also runs the method, so that no
-	 * other advice can return before the row is complete.
-	 */
-	interface RowLock extends MethodInterceptor {
+	/** The row of one call, used only by its thread. */
+	interface RowLock {
 
 		/**
 		 * Returns the identity of the row, and the declared options.
@@ -91,10 +88,38 @@ public interface RowLocks {
 		boolean hasResult();
 
 		/**
-		 * Returns why the result of the acquired row does not apply to this call.
-		 * @return what differed in the first call, without values; empty if nothing did
+		 * Runs the remaining advice, around the method or the stored result, and
+		 * completes the row.
+		 * @param invocation the call, which has acquired the row
+		 * @param reporter is notified unless that advice ends the call
+		 * @return the result of the call
+		 * @throws Throwable the failure of the call
 		 */
-		Optional<String> mismatch();
+		@Nullable Object proceed(MethodInvocation invocation, RowReporter reporter) throws Throwable;
+
+	}
+
+	/** Logs what a call does with its row. */
+	interface RowReporter {
+
+		/**
+		 * Reports that the method runs.
+		 * @param row the row, which has no result
+		 */
+		void running(LockRequest row);
+
+		/**
+		 * Reports that the stored result was returned.
+		 * @param row the row
+		 */
+		void replayed(LockRequest row);
+
+		/**
+		 * Reports that the stored result does not apply to a call.
+		 * @param row the row
+		 * @param difference what differed in the first call, without values
+		 */
+		void rejected(LockRequest row, String difference);
 
 	}
 

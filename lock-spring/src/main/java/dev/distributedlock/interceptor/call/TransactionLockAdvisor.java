@@ -232,23 +232,12 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 		boolean replayed = wait.row != null && wait.row.hasResult();
 		try {
 			return operation.results()
-				.check((wait.row != null) ? runOrReplay(wait.row, invocation) : invocation.proceed());
+				.check((wait.row != null) ? wait.row.proceed(invocation, this.reporter) : invocation.proceed());
 		}
 		catch (Exception ex) {
 			// The method does not run for a replay.
 			throw replayed ? ex : LockLosses.outOfBody(ex);
 		}
-	}
-
-	private @Nullable Object runOrReplay(RowLock row, MethodInvocation invocation) throws Throwable {
-		if (!row.hasResult()) {
-			this.reporter.running(row.request());
-			return row.invoke(invocation);
-		}
-		row.mismatch().ifPresent((difference) -> this.reporter.rejected(row.request(), difference));
-		Object result = row.invoke(invocation);
-		this.reporter.replayed(row.request());
-		return result;
 	}
 
 	private <X extends RuntimeException> X notAcquired(Wait wait, X failure) {

@@ -32,7 +32,7 @@ import org.slf4j.MarkerFactory;
  * Counts and logs the outcomes of transaction-scoped locks, with the logger, the markers
  * and the levels of the locks in a store. Thread-safe.
  */
-final class TransactionLockReporter {
+final class TransactionLockReporter implements RowLocks.RowReporter {
 
 	private static final Logger logger = LoggerFactory.getLogger("dev.distributedlock.locks");
 
@@ -71,13 +71,15 @@ final class TransactionLockReporter {
 		}
 	}
 
-	void running(LockRequest row) {
+	@Override
+	public void running(LockRequest row) {
 		if (logger.isDebugEnabled()) {
 			logger.debug(RUN, "Running the idempotent call {}, which has no stored result", describe(List.of(row)));
 		}
 	}
 
-	void replayed(LockRequest row) {
+	@Override
+	public void replayed(LockRequest row) {
 		if (logger.isDebugEnabled()) {
 			logger.debug(REPEATED, "Replayed the stored result of the idempotent call {}", describe(List.of(row)));
 		}
@@ -86,7 +88,8 @@ final class TransactionLockReporter {
 	/**
 	 * The exception does not say this, because it would help a client to guess values.
 	 */
-	void rejected(LockRequest row, String difference) {
+	@Override
+	public void rejected(LockRequest row, String difference) {
 		logger.info(REJECTED, "Rejected the idempotent call {}, because the first call with that key had {}",
 				describe(List.of(row)), difference);
 	}

@@ -140,4 +140,13 @@ public final class ServerChecks {
 		return SqlProblem.of(failure) == SqlProblem.READ_ONLY;
 	}
 
+	/**
+	 * Returns whether a statement has failed because its table or schema does not exist.
+	 * @param failure the failure, possibly wrapped
+	 * @return whether the table is missing
+	 */
+	public static boolean lacksTable(Throwable failure) {
+		return SqlProblem.of(failure) == SqlProblem.NO_TABLE;
+	}
+
 }
