@@ -123,6 +123,11 @@
 					<scope>test</scope>
 				</dependency>
 				<dependency>
+					<groupId>org.springframework</groupId>
+					<artifactId>spring-messaging</artifactId>
+					<scope>test</scope>
+				</dependency>
+				<dependency>
 					<groupId>com.google.protobuf</groupId>
 					<artifactId>protobuf-java</artifactId>
 					<!-- Spring Boot 4.0 does not manage it. -->

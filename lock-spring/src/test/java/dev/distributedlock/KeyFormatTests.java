@@ -25,6 +25,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -70,6 +71,17 @@ class KeyFormatTests {
 	@Test
 	void digestDoesNotChange() {
 		assertThat(LockKey.digest("pay", new Two("eu", 7))).isEqualTo("tpOyGaD7lhimRcr_0MyQrTSmsc7Q5daotsvs6avLYn0");
+	}
+
+	/** Such a digest is the ID of a stored result whose key is a collection. */
+	@Test
+	void digestOfAListDoesNotChange() {
+		assertThat(LockKey.digest(LockKey.of("pay", 1), LockKey.of("pay", "a:b"), LockKey.of("pay", "ä")))
+			.isEqualTo("IcJLjzd1kwfzASi3fdjyB-8mXCTfvfesKa7uAlIFTww");
+		assertThat(LockKey.digest("pay", LongStream.range(0, 1000).boxed().toArray()))
+			.isEqualTo("n0K6HSZRQts8j_W0BLKJe6Wgg5yhd3ZJSqZtTczdZCA");
+		assertThat(LockKey.digest("pay", new One(List.of(2, "a,b")), "c:d", new byte[] { 1, -1 }))
+			.isEqualTo("4GX5WdGgObnOAI9i20a8Y4eqUGzR-wzIwW8xdR6Tm-M");
 	}
 
 	@Test

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
+import dev.distributedlock.idempotency.StoredDigestsTests.Bean;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Entity;
 import jakarta.persistence.FetchType;
@@ -43,7 +44,8 @@ import org.springframework.util.ClassUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that entities are compared by the data that is already loaded.
+ * Tests that entities are compared by the data that is already loaded, and has the
+ * samples of their stored digests (see {@link StoredDigestsTests}).
  */
 @Tag("merge")
 class HibernateArgumentsTests {
@@ -158,6 +160,117 @@ class HibernateArgumentsTests {
 		assertDiffer(request(customer(1, "4111")), request(customer(1, "4222")));
 	}
 
+	@Test
+	void digestsOfEntitiesDoNotChange() {
+		assertDigests(lines((session) -> customer(1, "4111")), """
+				value OYPu33ussyJBiHzd
+				value.cards OSpp9LGLcuoqKKLi
+				value.number cuKKk94I3rBtaL0y
+				value.referred j35pBAqsfTY54qZr
+				value.referrer 8FqPGDEBumkzLR7S""");
+		assertDigests(lines((session) -> session.getReference(Customer.class, 1L)), """
+				value OYPu33ussyJBiHzd
+				value.number cuKKk94I3rBtaL0y""");
+		assertDigests(lines((session) -> session.find(Customer.class, 1L)), """
+				value OYPu33ussyJBiHzd
+				value.cards@added j35pBAqsfTY54qZr
+				value.cards@owner XKBqSgp4_h7kzZ1z
+				value.number cuKKk94I3rBtaL0y
+				value.referred@added j35pBAqsfTY54qZr
+				value.referred@owner b-Aj04ra7XvWln6p
+				value.referrer mpwhfoTqIPZ-N_8U
+				value.referrer.number tfgPudyGChKxJ0sD""");
+		assertDigests(lines((session) -> {
+			Customer proxy = session.getReference(Customer.class, 2L);
+			assertThat(proxy.getCards()).isNotEmpty();
+			return proxy;
+		}), """
+				value OYPu33ussyJBiHzd
+				value.cards _Gbxj0GZinPZgDWe
+				value.cards@added j35pBAqsfTY54qZr
+				value.cards@owner oEIjbg_9KtHOHyTI
+				value.number tfgPudyGChKxJ0sD
+				value.referred@added j35pBAqsfTY54qZr
+				value.referred@owner mv5nmWOUvY-ziLrz
+				value.referrer 8FqPGDEBumkzLR7S""");
+	}
+
+	@Test
+	void digestsOfLazyCollectionsDoNotChange() {
+		assertDigests(lines(HibernateArgumentsTests::cards), """
+				value@added j35pBAqsfTY54qZr
+				value@owner XKBqSgp4_h7kzZ1z""");
+		assertDigests(lines((session) -> referring(session, "4333").referred), """
+				value@added zwbs3UnZN7EC_Cm5
+				value@added.cards JHcfLZ0FrrLqK0Oi
+				value@added.number Fpiewe7tBY0mSViv
+				value@added.referred j35pBAqsfTY54qZr
+				value@added.referrer 8FqPGDEBumkzLR7S
+				value@owner mv5nmWOUvY-ziLrz""");
+	}
+
+	@Test
+	void digestsOfViewsOfLazyCollectionsDoNotChange() {
+		assertDigests(lines((session) -> Collections.unmodifiableList(cards(session))), """
+				value@added j35pBAqsfTY54qZr
+				value@owner XKBqSgp4_h7kzZ1z""");
+		assertDigests(lines((session) -> Collections.synchronizedCollection(new View(cards(session)))), """
+				value@added j35pBAqsfTY54qZr
+				value@owner XKBqSgp4_h7kzZ1z""");
+		assertDigests(lines((session) -> withCard(session, "4333")), "value RlRxqf9VBor-FBuR");
+		assertDigests(lines((session) -> {
+			Hibernate.initialize(cards(session));
+			return Collections.unmodifiableList(cards(session));
+		}), """
+				value SRT1hP0iJonMdXch
+				value@added j35pBAqsfTY54qZr
+				value@owner XKBqSgp4_h7kzZ1z""");
+	}
+
+	/** Neither the getter of the list nor {@code hashCode()} is called. */
+	@Test
+	void digestsOfALazilyCreatedListAndACachedHashCodeBesideAnEntityDoNotChange() {
+		assertDigests(lines((session) -> List.of(new Bean(), session.getReference(Customer.class, 1L))), """
+				value hnVAXEJtVAOWizKb
+				value.hash n25jqvAL91kKFTGm
+				value.name Zk_AqJJphjcfbsTQ
+				value.notes 8FqPGDEBumkzLR7S
+				value.number cuKKk94I3rBtaL0y
+				value.secret VlYdgjKRGLJYO2ep""");
+		assertDigests(lines((session) -> List.of(new Bean(), Collections.unmodifiableList(cards(session)))), """
+				value 6YACrS-BOmhzByI-
+				value.hash n25jqvAL91kKFTGm
+				value.name Zk_AqJJphjcfbsTQ
+				value.notes 8FqPGDEBumkzLR7S
+				value.secret VlYdgjKRGLJYO2ep
+				value@added j35pBAqsfTY54qZr
+				value@owner XKBqSgp4_h7kzZ1z""");
+	}
+
+	@Test
+	void digestsBesideAnIgnoredEntityDoNotChange() {
+		assertDigests(StoredDigestsTests.lines("any", List.of(new Bean(), new Command(Kind.PAY, customer(1, "4111"))),
+				"value.service"), """
+						value ls5bkQ2lYDp-geVZ
+						value.hash n25jqvAL91kKFTGm
+						value.kind UOMMQwEDmU7EjGHS
+						value.name Zk_AqJJphjcfbsTQ
+						value.notes 8FqPGDEBumkzLR7S
+						value.secret VlYdgjKRGLJYO2ep""");
+	}
+
+	private static List<String> cards(Session session) {
+		return session.find(Customer.class, 1L).cards;
+	}
+
+	private static String lines(Function<Session, Object> argument) {
+		return sessions.fromSession((session) -> StoredDigestsTests.lines(argument.apply(session)));
+	}
+
+	private static void assertDigests(String actual, String expected) {
+		StoredDigestsTests.assertDigests(actual, expected);
+	}
+
 	private static void assertDiffer(String one, String other) {
 		assertThat(RequestDigests.isSame(one, other)).isFalse();
 	}
@@ -209,6 +322,26 @@ class HibernateArgumentsTests {
 	}
 
 	record Command(Kind kind, Object service) {
+	}
+
+	static class View extends AbstractList<String> {
+
+		private final List<String> all;
+
+		View(List<String> all) {
+			this.all = all;
+		}
+
+		@Override
+		public String get(int index) {
+			return this.all.get(index);
+		}
+
+		@Override
+		public int size() {
+			return this.all.size();
+		}
+
 	}
 
 	record Cards(List<String> all) {
