@@ -57,6 +57,9 @@ final class CollectionViews {
 	/** Returns the collections and maps to which one may delegate. */
 	static List<Object> wrappedBy(Object view) {
 		Class<?> type = view.getClass();
+		if (isNeverAView(view)) {
+			return List.of();
+		}
 		List<@Nullable Object> parts = new ArrayList<>();
 		// The other fields of Hibernate's collections are snapshots and queued changes.
 		if (!DataFields.isJdk(type) && !type.getName().startsWith("org.hibernate.")) {
@@ -65,8 +68,7 @@ final class CollectionViews {
 		else if (type.getName().equals(REVERSED)) {
 			parts.add(ReflectionUtils.invokeMethod(ClassUtils.getMethod(List.class, "reversed"), view));
 		}
-		// A lazy list never has random access.
-		else if (!(view instanceof RandomAccess) && WRAPPER.matcher(type.getName()).matches()) {
+		else if (WRAPPER.matcher(type.getName()).matches()) {
 			addFields(view, parts);
 		}
 		return parts.stream().filter(CollectionViews::isCollectionOrMap).map(Object.class::cast).toList();
@@ -74,12 +76,23 @@ final class CollectionViews {
 
 	/** Returns what is left after removing all wrappers that have no other state. */
 	static Object unwrap(Object view) {
+		if (isNeverAView(view)) {
+			return view;
+		}
 		Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>(2));
 		Object inner = view;
 		while (visited.add(inner) && (DataFields.isJdk(inner.getClass()) || hasOneField(inner.getClass()))) {
 			inner = wrappedBy(inner).stream().findFirst().orElse(inner);
 		}
 		return inner;
+	}
+
+	/** Recognizes the usual collections without allocating anything. */
+	private static boolean isNeverAView(Object value) {
+		String name = value.getClass().getName();
+		// A lazy list never has random access.
+		boolean wrapper = name.startsWith("java.util.Collections$") && !(value instanceof RandomAccess);
+		return DataFields.isJdk(value.getClass()) && !wrapper && !name.equals(REVERSED);
 	}
 
 	/** The JDK's abstract collections have only counters and caches. */

@@ -23,6 +23,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -50,9 +51,10 @@ import org.springframework.util.StringUtils;
  * data
  * @param hierarchy the class and all its supertypes
  * @param entity whether it is a JPA entity, a proxy of one, or a Spring Data projection
+ * @param mapped whether it has an annotation of JPA
  */
-record DataFields(List<Field> fields, Map<Method, Field> getters, List<Field> references, Set<Class<?>> hierarchy,
-		boolean entity) {
+record DataFields(Set<Field> fields, Map<Method, Field> getters, List<Field> references, Set<Class<?>> hierarchy,
+		boolean entity, boolean mapped) {
 
 	/** The annotation is matched by name, because JPA is optional. */
 	static final String ENTITY = "jakarta.persistence.Entity";
@@ -78,7 +80,7 @@ record DataFields(List<Field> fields, Map<Method, Field> getters, List<Field> re
 
 	private static DataFields find(Class<?> type) {
 		boolean collection = Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
-		List<Field> fields = new ArrayList<>();
+		Set<Field> fields = new LinkedHashSet<>();
 		for (Class<?> each = type; each != null && !isJdk(each); each = each.getSuperclass()) {
 			if (!collection || !COLLECTION_LIBRARIES.matcher(each.getName()).matches()) {
 				Arrays.stream(each.getDeclaredFields())
@@ -91,7 +93,7 @@ record DataFields(List<Field> fields, Map<Method, Field> getters, List<Field> re
 		fields.forEach((field) -> getter(field, type).ifPresent((getter) -> getters.putIfAbsent(getter, field)));
 		Set<Class<?>> hierarchy = TypeHierarchy.of(type);
 		return new DataFields(fields, getters, references(type), hierarchy,
-				hierarchy.stream().anyMatch(DataFields::isEntity));
+				hierarchy.stream().anyMatch(DataFields::isEntity), isMapped(type));
 	}
 
 	private static List<Field> references(Class<?> type) {
@@ -105,6 +107,11 @@ record DataFields(List<Field> fields, Map<Method, Field> getters, List<Field> re
 
 	private static boolean isEntity(Class<?> type) {
 		return MergedAnnotations.from(type).isPresent(ENTITY) || ENTITY_MARKERS.contains(type.getName());
+	}
+
+	private static boolean isMapped(Class<?> type) {
+		return Stream.of(type.getAnnotations())
+			.anyMatch((annotation) -> annotation.annotationType().getPackageName().equals("jakarta.persistence"));
 	}
 
 	/**
@@ -166,8 +173,7 @@ record DataFields(List<Field> fields, Map<Method, Field> getters, List<Field> re
 	 * entities, could load data.
 	 */
 	void initialize(Object owner) {
-		if (Stream.of(owner.getClass().getAnnotations())
-			.anyMatch((annotation) -> annotation.annotationType().getPackageName().equals("jakarta.persistence"))) {
+		if (this.mapped) {
 			return;
 		}
 		this.getters.forEach((getter, field) -> {

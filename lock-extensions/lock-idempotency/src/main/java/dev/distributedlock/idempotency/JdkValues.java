@@ -30,14 +30,19 @@ import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalAmount;
 import java.util.Base64;
 import java.util.Calendar;
+import java.util.Collection;
+import java.util.Currency;
 import java.util.Date;
-import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TimeZone;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 
 import org.springframework.util.SerializationUtils;
 import org.springframework.util.StringUtils;
@@ -48,12 +53,27 @@ import org.springframework.util.StringUtils;
 final class JdkValues {
 
 	/** Their {@code toString()} is complete, and the same in every JVM. */
-	private static final List<Class<?>> PRINTABLE = List.of(CharSequence.class, Number.class, Boolean.class,
-			Character.class, UUID.class, TemporalAccessor.class, TemporalAmount.class, ZoneId.class, Locale.class,
-			URI.class, URL.class, Path.class, Charset.class, OptionalInt.class, OptionalLong.class,
-			OptionalDouble.class);
+	private static final Class<?>[] PRINTABLE = { CharSequence.class, Number.class, Boolean.class, Character.class,
+			UUID.class, TemporalAccessor.class, TemporalAmount.class, ZoneId.class, Locale.class, URI.class, URL.class,
+			Path.class, Charset.class, OptionalInt.class, OptionalLong.class, OptionalDouble.class };
+
+	/** The digits of a {@code long}. */
+	private static final int FEW_DIGITS = 18;
+
+	private static final int FRACTION_BITS = 52;
+
+	/** Serializing one takes kilobytes, and the JDK has only a few hundred. */
+	private static final Map<Currency, String> currencies = new ConcurrentHashMap<>();
 
 	private JdkValues() {
+	}
+
+	/** Returns whether an object is of the JDK, and does not contain other values. */
+	static boolean isValue(Object value) {
+		boolean container = value instanceof Collection || value instanceof Map || value instanceof Map.Entry
+				|| value instanceof Optional || value instanceof AtomicReference
+				|| (value.getClass().isArray() && !(value instanceof byte[]));
+		return !container && DataFields.isJdk(value.getClass());
 	}
 
 	/**
@@ -64,10 +84,12 @@ final class JdkValues {
 	static String text(Object value) {
 		// The decimal digits of some values changed in JDK 19.
 		if (value instanceof Double || value instanceof Float) {
-			return Double.toHexString(((Number) value).doubleValue());
+			return hexadecimal(((Number) value).doubleValue());
 		}
-		if (PRINTABLE.stream().anyMatch((type) -> type.isInstance(value))) {
-			return value.toString();
+		for (Class<?> type : PRINTABLE) {
+			if (type.isInstance(value)) {
+				return value.toString();
+			}
 		}
 		if (value instanceof Date date) {
 			return (date instanceof Timestamp) ? date.toInstant().toString() : Long.toString(date.getTime());
@@ -81,16 +103,35 @@ final class JdkValues {
 		if (value instanceof InetAddress address) {
 			return address.getHostAddress();
 		}
-		return Base64.getEncoder().encodeToString(bytes(value));
+		return (value instanceof Currency currency) ? currencies.computeIfAbsent(currency, JdkValues::encoded)
+				: encoded(value);
+	}
+
+	/** As {@link Double#toHexString}, which compiles a regular expression each time. */
+	private static String hexadecimal(double number) {
+		int exponent = Math.getExponent(number);
+		if (exponent < Double.MIN_EXPONENT || exponent > Double.MAX_EXPONENT) {
+			return Double.toHexString(number);
+		}
+		long one = 1L << FRACTION_BITS;
+		long significand = one | (Double.doubleToLongBits(number) & (one - 1));
+		String digits = Long.toHexString(significand);
+		int end = Math.max(digits.length() - Long.numberOfTrailingZeros(significand) / 4, 2);
+		return ((number < 0) ? "-0x1." : "0x1.") + digits.substring(1, end) + "p" + exponent;
 	}
 
 	/** As {@link BigDecimal#stripTrailingZeros()}, which divides once for each zero. */
 	static BigDecimal withoutTrailingZeros(BigDecimal number) {
+		if (number.precision() <= FEW_DIGITS) {
+			return number.stripTrailingZeros();
+		}
 		String digits = number.unscaledValue().toString();
 		int zeros = digits.length() - StringUtils.trimTrailingCharacter(digits, '0').length();
-		return (number.signum() != 0)
-				? number.setScale(Math.subtractExact(number.scale(), zeros), RoundingMode.UNNECESSARY)
-				: BigDecimal.ZERO;
+		return number.setScale(Math.subtractExact(number.scale(), zeros), RoundingMode.UNNECESSARY);
+	}
+
+	private static String encoded(Object value) {
+		return Base64.getEncoder().encodeToString(bytes(value));
 	}
 
 	private static byte[] bytes(Object value) {

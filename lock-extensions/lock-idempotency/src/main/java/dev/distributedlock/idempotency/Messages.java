@@ -75,7 +75,9 @@ final class Messages {
 	static Optional<Content> contentOf(Class<?> type) {
 		for (Class<?> each : DataFields.of(type).hierarchy()) {
 			if (CONTENT.containsKey(each.getName()) || HEADERS.contains(each.getName())) {
-				return Optional.of(new Content(each, CONTENT.getOrDefault(each.getName(), List.of())));
+				List<Part> parts = CONTENT.getOrDefault(each.getName(), List.of());
+				return Optional
+					.of(new Content(each, parts, parts.stream().map((part) -> part.getterIn(each)).toList()));
 			}
 		}
 		return Optional.empty();
@@ -109,8 +111,9 @@ final class Messages {
 	 *
 	 * @param type the type that declares the parts
 	 * @param parts the parts, none for headers
+	 * @param getters their getters, in the same order
 	 */
-	record Content(Class<?> type, List<Part> parts) {
+	record Content(Class<?> type, List<Part> parts, List<Method> getters) {
 
 		ResolvableType typeOf(Part part, ResolvableType declared) {
 			return (this.type.getTypeParameters().length > 0) ? declared.as(this.type).getGeneric(part.typeArgument())
@@ -124,10 +127,7 @@ final class Messages {
 		}
 
 		private Method getter(Part part) {
-			return Stream.of(this.type.getMethods())
-				.filter((method) -> method.getName().equals(part.getter()))
-				.findFirst()
-				.orElseThrow();
+			return this.getters.get(this.parts.indexOf(part));
 		}
 
 	}
@@ -140,6 +140,14 @@ final class Messages {
 	 * @param getter the method that returns it
 	 */
 	record Part(String name, int typeArgument, String getter) {
+
+		private Method getterIn(Class<?> type) {
+			return Stream.of(type.getMethods())
+				.filter((method) -> method.getName().equals(this.getter))
+				.findFirst()
+				.orElseThrow();
+		}
+
 	}
 
 }

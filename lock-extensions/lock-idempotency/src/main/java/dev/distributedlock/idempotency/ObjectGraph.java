@@ -18,10 +18,8 @@ package dev.distributedlock.idempotency;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -36,6 +34,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.distributedlock.idempotency.DeclaredTypes.DeclaredField;
 import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Id;
 import org.hibernate.collection.spi.PersistentCollection;
@@ -84,14 +83,6 @@ final class ObjectGraph {
 	 */
 	private static final int LARGE_SET = 1000;
 
-	/** Types whose fields change with use, and the methods that return their data. */
-	private static final Map<String, String> ACCESSORS = Map.of("com.google.protobuf.MessageLite", "toByteArray",
-			"org.springframework.util.MimeType", "toString", "org.springframework.http.HttpHeaders", "headerSet");
-
-	/** The lambdas that are values, and the methods that return their data. */
-	private static final Map<String, String> LAMBDAS = Map.of("java.security.Principal", "getName",
-			"org.springframework.security.core.GrantedAuthority", "getAuthority");
-
 	private static final boolean HIBERNATE = ClassUtils.isPresent("org.hibernate.Hibernate",
 			ObjectGraph.class.getClassLoader());
 
@@ -99,11 +90,13 @@ final class ObjectGraph {
 
 	private final Set<String> ignored;
 
-	private final IdentityHashMap<Object, Integer> ancestors = new IdentityHashMap<>();
+	private final IdentityHashMap<Object, Integer> ancestors = new IdentityHashMap<>(4);
 
-	private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+	private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>(4));
 
-	private final IdentityHashMap<Object, String> longValues = new IdentityHashMap<>();
+	private final IdentityHashMap<Object, String> longValues = new IdentityHashMap<>(2);
+
+	private final DeclaredTypes types = new DeclaredTypes();
 
 	private long budget = FREE_STEPS;
 
@@ -153,14 +146,23 @@ final class ObjectGraph {
 	/** Returns whether the fields of a class have their own paths. */
 	static boolean isComparedByFields(Class<?> type) {
 		return !type.isEnum() && !Messages.isBatch(type)
-				&& DataFields.of(type).hierarchy().stream().map(Class::getName).noneMatch(ACCESSORS::containsKey);
+				&& DataFields.of(type)
+					.hierarchy()
+					.stream()
+					.allMatch((each) -> TypeTraits.accessor(type, each).isEmpty());
 	}
 
 	private SortedMap<String, String> digests(String path, ResolvableType declared, @Nullable Object value) {
-		PathDigests outer = this.digests;
-		this.digests = new PathDigests();
 		add(path, declared, value);
-		SortedMap<String, String> found = this.digests.finish();
+		return this.digests.finish();
+	}
+
+	/** Returns the digests of a part that has no position, by which it is sorted. */
+	private String separateDigests(String path, ResolvableType declared, @Nullable Object value) {
+		PathDigests outer = this.digests;
+		this.digests = outer.nested();
+		add(path, declared, value);
+		String found = this.digests.finishAsText();
 		this.digests = outer;
 		return found;
 	}
@@ -183,7 +185,7 @@ final class ObjectGraph {
 				writeClass(path, declared, constant.getDeclaringClass());
 				write(path, constant.name());
 			}
-			else if (DataFields.isJdk(value.getClass()) && !isContainer(value)) {
+			else if (JdkValues.isValue(value)) {
 				addJdkValue(path, declared, value);
 			}
 			else if (this.ancestors.containsKey(value)) {
@@ -218,16 +220,10 @@ final class ObjectGraph {
 				write(path, text);
 				return;
 			}
-			this.longValues.put(value, PathDigests.of(text));
+			this.longValues.put(value, this.digests.digestOf(text));
 		}
 		write(path, "digest " + this.longValues.get(value));
 		writeClass(path, declared, value.getClass());
-	}
-
-	private static boolean isContainer(Object value) {
-		return value instanceof Collection || value instanceof Map || value instanceof Map.Entry
-				|| value instanceof Optional || value instanceof AtomicReference
-				|| (value.getClass().isArray() && !(value instanceof byte[]));
 	}
 
 	private void enter(String path, Object value) {
@@ -246,12 +242,12 @@ final class ObjectGraph {
 			write(path, "end");
 			return true;
 		}
-		Messages.Content content = Messages.contentOf(value.getClass()).orElse(null);
+		Messages.Content content = TypeTraits.of(value.getClass()).message();
 		if (content == null) {
 			return false;
 		}
 		// Not its class, which may depend on how the message was received.
-		write(path, "message " + content.type().getName());
+		write(path, "message ", content.type().getName());
 		for (Messages.Part part : content.parts()) {
 			add(this.digests.below(path, part.name()), content.typeOf(part, declared), content.valueOf(part, value));
 		}
@@ -270,8 +266,9 @@ final class ObjectGraph {
 		else if (type.isArray()) {
 			writeClass(path, declared, type);
 			write(path, Integer.toString(Array.getLength(value)));
+			ResolvableType component = this.types.componentOf(declared);
 			for (int i = 0; i < Array.getLength(value); i++) {
-				add(path, declared.getComponentType(), Array.get(value, i));
+				add(path, component, Array.get(value, i));
 			}
 		}
 		else if (!DataFields.isJdk(type)) {
@@ -299,20 +296,20 @@ final class ObjectGraph {
 			}
 		}
 		if (value instanceof Map<?, ?> map) {
-			addEntries(path, declared.asMap(), this.inUser ? Users.withoutClaimsOfOneToken(map) : map);
+			addEntries(path, this.types.asMap(declared), this.inUser ? Users.withoutClaimsOfOneToken(map) : map);
 			return;
 		}
-		ResolvableType element = declared.asCollection().getGeneric(0);
+		ResolvableType element = this.types.elementOf(declared);
 		List<?> elements = new ArrayList<>((Collection<?>) value);
 		// The order of authorities and roles varies between authentications.
 		if (value instanceof Set || this.inUser) {
-			List<String> sorted = new ArrayList<>();
+			List<String> sorted = new ArrayList<>(elements.size());
 			for (Object each : elements) {
-				String paths = digests(path, element, each).toString();
-				sorted.add((elements.size() > LARGE_SET) ? PathDigests.of(paths) : paths);
+				String paths = separateDigests(path, element, each);
+				sorted.add((elements.size() > LARGE_SET) ? this.digests.digestOf(paths) : paths);
 			}
 			Collections.sort(sorted);
-			write(path, "set " + sorted);
+			write(path, "set ", sorted);
 			return;
 		}
 		write(path, "list " + elements.size());
@@ -322,12 +319,13 @@ final class ObjectGraph {
 	}
 
 	private void addEntries(String path, ResolvableType declared, Map<?, ?> map) {
+		ResolvableType keyType = declared.getGeneric(0);
 		SortedMap<String, List<@Nullable Object>> sorted = new TreeMap<>();
 		for (Map.Entry<?, ?> entry : map.entrySet()) {
-			String key = digests(path, declared.getGeneric(0), entry.getKey()).toString();
-			sorted.computeIfAbsent(key, (same) -> new ArrayList<>()).add(entry.getValue());
+			String key = separateDigests(path, keyType, entry.getKey());
+			sorted.computeIfAbsent(key, (same) -> new ArrayList<>(1)).add(entry.getValue());
 		}
-		write(path, "map " + sorted.keySet());
+		write(path, "map ", new ArrayList<>(sorted.keySet()));
 		ResolvableType type = declared.getGeneric(1);
 		for (List<@Nullable Object> values : sorted.values()) {
 			if (values.size() == 1) {
@@ -335,73 +333,80 @@ final class ObjectGraph {
 			}
 			else {
 				// Keys without equals() may have the same data, and then have no order.
-				write(path, "values "
-						+ values.stream().map((each) -> digests(path, type, each).toString()).sorted().toList());
+				write(path, "values ",
+						values.stream().map((each) -> separateDigests(path, type, each)).sorted().toList());
 			}
 		}
 	}
 
 	private void addObject(String path, ResolvableType declared, Object value) throws ReflectiveOperationException {
-		Set<Class<?>> hierarchy = DataFields.of(value.getClass()).hierarchy();
-		this.inUser |= !this.result && Users.describesUser(hierarchy);
-		for (Class<?> type : hierarchy) {
-			String accessor = (value.getClass().isHidden() ? LAMBDAS : ACCESSORS).get(type.getName());
-			if (accessor != null) {
-				writeClass(path, declared, value.getClass().isHidden() ? type : value.getClass());
-				add(path, declared,
-						ClassUtils.getPubliclyAccessibleMethodIfPossible(type.getMethod(accessor), null).invoke(value));
-				return;
-			}
-			if (IncomparableTypes.contains(type) || (DataFields.isJdk(type) && hasState(type))) {
-				throw unreadable(path, value, null);
-			}
+		Class<?> type = value.getClass();
+		TypeTraits traits = TypeTraits.of(type);
+		this.inUser |= !this.result && traits.user();
+		Class<?> opaque = traits.opaque();
+		if (opaque != null) {
+			String accessor = TypeTraits.accessor(type, opaque).orElseThrow(() -> unreadable(path, value, null));
+			writeClass(path, declared, type.isHidden() ? opaque : type);
+			add(path, declared,
+					ClassUtils.getPubliclyAccessibleMethodIfPossible(opaque.getMethod(accessor), null).invoke(value));
 		}
-		if (value.getClass().isHidden()) {
+		else if (type.isHidden()) {
 			throw unreadable(path, value, null);
 		}
-		addFields(path, declared, value);
-	}
-
-	private static boolean hasState(Class<?> type) {
-		return Arrays.stream(type.getDeclaredFields()).anyMatch((field) -> !Modifier.isStatic(field.getModifiers()));
+		else {
+			addFields(path, declared, value);
+		}
 	}
 
 	private void addFields(String path, ResolvableType declared, Object value) throws IllegalAccessException {
 		Class<?> type = value.getClass();
 		writeClass(path, declared, type);
-		ResolvableType owner = (declared.toClass() == type) ? declared : ResolvableType.forClass(type);
-		DataFields data = DataFields.of(type);
 		if (!this.hasEntities) {
-			data.initialize(value);
+			DataFields.of(type).initialize(value);
 		}
-		for (Field field : data.fields()) {
+		for (DeclaredField each : this.types.fieldsOf(declared, type)) {
+			Field field = each.field();
 			String further = this.digests.below(path, field.getName());
 			field.setAccessible(true);
 			// hashCode() is called first, which fills such a cache.
-			if (!this.hasEntities && DataFields.mayCacheHashCode(field)
+			if (!this.hasEntities && each.mayCacheHashCode()
 					&& Integer.valueOf(value.hashCode()).equals(field.get(value))) {
 				write(further, "hash code");
 			}
 			else {
-				add(further, ResolvableType.forField(field, owner),
-						this.inUser ? Users.lastingValue(field, value) : field.get(value));
+				add(further, each.type(), this.inUser ? Users.lastingValue(field, value) : field.get(value));
 			}
 		}
 	}
 
 	/** The declared class is not named, so that a deployment may rename or move it. */
 	private void writeClass(String path, ResolvableType declared, Class<?> actual) {
-		boolean same = ClassUtils.resolvePrimitiveIfNecessary(declared.toClass()) == actual;
-		write(path, same ? "declared" : "class " + actual.getName());
+		if (ClassUtils.resolvePrimitiveIfNecessary(declared.toClass()) == actual) {
+			write(path, "declared");
+		}
+		else {
+			write(path, "class ", actual.getName());
+		}
 	}
 
 	private void write(String path, String token) {
-		long steps = 1L + token.length() / CHARS_PER_STEP;
+		write(path, "", token);
+	}
+
+	private void write(String path, String prefix, String content) {
+		countSteps(path, this.digests.write(path, prefix, content));
+	}
+
+	private void write(String path, String prefix, List<String> parts) {
+		countSteps(path, this.digests.write(path, prefix, parts));
+	}
+
+	private void countSteps(String path, int characters) {
+		long steps = 1L + characters / CHARS_PER_STEP;
 		this.budget += this.revisiting ? -steps : STEPS_PER_NEW_STEP * steps;
 		if (this.budget < 0) {
 			throw new UnreadableException("'" + path + "' has too many references to the same objects", null);
 		}
-		this.digests.write(path, token);
 	}
 
 	private static UnreadableException unreadable(String path, Object value, @Nullable Throwable cause) {

@@ -16,9 +16,11 @@
 package dev.distributedlock.idempotency;
 
 import java.lang.management.ManagementFactory;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Currency;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.sun.management.ThreadMXBean;
@@ -34,6 +38,7 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.SerializationFeature;
@@ -87,6 +92,31 @@ class LargeValuesTests {
 	void resultIsReplayed(Shape shape) {
 		Object result = shape.create(8000, 0);
 		assertThat(result.equals(this.json.read(this.method, this.json.write(this.method, result)))).isTrue();
+	}
+
+	/** The limits are about twice the cost without JIT compilation. */
+	static Stream<Arguments> elements() {
+		Currency euro = Currency.getInstance("EUR");
+		List<Line> lines = IntStream.range(0, 1000)
+			.mapToObj((i) -> new Line(i, BigDecimal.valueOf(i, 2), euro))
+			.toList();
+		return Stream.of(Arguments.of(Named.of("list", lines), 1000),
+				Arguments.of(Named.of("set", Set.copyOf(lines)), 2000),
+				Arguments.of(Named.of("map", lines.stream().collect(Collectors.toMap(Line::id, Line::id))), 700),
+				Arguments.of(Named.of("doubles", new Random(SEED).doubles(1000).toArray()), 500));
+	}
+
+	@ParameterizedTest
+	@MethodSource("elements")
+	void elementAllocatesLittleBesidesItsData(Object thousand, int limit) {
+		assertThat(allocation(() -> request(thousand)) / 1000).as("bytes for each element").isLessThan(limit);
+	}
+
+	private static long allocation(Runnable work) {
+		work.run();
+		long before = threads.getCurrentThreadAllocatedBytes();
+		work.run();
+		return threads.getCurrentThreadAllocatedBytes() - before;
 	}
 
 	/** Each would take gigabytes or hours if all its references were followed. */
@@ -186,6 +216,9 @@ class LargeValuesTests {
 			return new Tree(tree(random, left, 0), tree(random, size - left, mark), 0);
 		}
 
+	}
+
+	record Line(long id, BigDecimal price, Currency currency) {
 	}
 
 	record Tree(Tree left, Tree right, int value) {
