@@ -16,6 +16,7 @@
 package dev.distributedlock;
 
 import java.io.File;
+import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
@@ -27,6 +28,7 @@ import java.sql.Timestamp;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Date;
 import java.util.GregorianCalendar;
 import java.util.HashMap;
@@ -42,6 +44,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
+import com.sun.management.ThreadMXBean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -213,6 +216,21 @@ class LockKeyTests {
 	void userStringsAreNotMistakenForIdentityHashes(String text) {
 		assertThat(LockKey.stringOf(text)).isEqualTo(text);
 		assertThat(LockKey.stringOf(new Line(text, text))).contains(text);
+	}
+
+	/** A quadratic cost would grow by a factor of 100. */
+	@Test
+	void costOfADigestGrowsWithItsParts() {
+		bytesAllocatedForDigest(1);
+		assertThat(bytesAllocatedForDigest(5000)).isLessThan(25 * bytesAllocatedForDigest(500));
+	}
+
+	private static long bytesAllocatedForDigest(int parts) {
+		ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+		Object[] keys = Collections.nCopies(parts, LockKey.of("orders", 1_000_000)).toArray();
+		long before = threads.getCurrentThreadAllocatedBytes();
+		assertThat(LockKey.digest("batch", keys)).hasSize(43);
+		return threads.getCurrentThreadAllocatedBytes() - before;
 	}
 
 	@Test
