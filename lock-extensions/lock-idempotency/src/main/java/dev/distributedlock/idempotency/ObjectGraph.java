@@ -289,20 +289,21 @@ final class ObjectGraph {
 	private void addElements(String path, ResolvableType declared, Object value) {
 		// The comparator of a result is not stored, so its copy may have a different
 		// order.
-		if (this.result && (SortedSet.class.isAssignableFrom(declared.toClass())
-				|| SortedMap.class.isAssignableFrom(declared.toClass()))) {
-			for (Object each : (value instanceof Map<?, ?> map) ? map.keySet() : (Collection<?>) value) {
-				add(path, ResolvableType.NONE, each);
-			}
-		}
+		boolean ordered = this.result && (SortedSet.class.isAssignableFrom(declared.toClass())
+				|| SortedMap.class.isAssignableFrom(declared.toClass()));
 		if (value instanceof Map<?, ?> map) {
-			addEntries(path, this.types.asMap(declared), this.inUser ? Users.withoutClaimsOfOneToken(map) : map);
+			if (ordered) {
+				addEntriesInOrder(path, this.types.asMap(declared), map);
+			}
+			else {
+				addEntries(path, this.types.asMap(declared), this.inUser ? Users.withoutClaimsOfOneToken(map) : map);
+			}
 			return;
 		}
 		ResolvableType element = this.types.elementOf(declared);
 		List<?> elements = new ArrayList<>((Collection<?>) value);
 		// The order of authorities and roles varies between authentications.
-		if (value instanceof Set || this.inUser) {
+		if ((value instanceof Set && !ordered) || this.inUser) {
 			List<String> sorted = new ArrayList<>(elements.size());
 			for (Object each : elements) {
 				String paths = separateDigests(path, element, each);
@@ -316,6 +317,14 @@ final class ObjectGraph {
 		for (Object each : elements) {
 			add(path, element, each);
 		}
+	}
+
+	private void addEntriesInOrder(String path, ResolvableType declared, Map<?, ?> map) {
+		write(path, "entries " + map.size());
+		map.forEach((key, value) -> {
+			add(path, declared.getGeneric(0), key);
+			add(path, declared.getGeneric(1), value);
+		});
 	}
 
 	private void addEntries(String path, ResolvableType declared, Map<?, ?> map) {

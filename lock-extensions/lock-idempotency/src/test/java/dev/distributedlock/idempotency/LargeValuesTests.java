@@ -24,9 +24,13 @@ import java.util.Currency;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Random;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -44,6 +48,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -110,6 +115,32 @@ class LargeValuesTests {
 	@MethodSource("elements")
 	void elementAllocatesLittleBesidesItsData(Object thousand, int limit) {
 		assertThat(allocation(() -> request(thousand)) / 1000).as("bytes for each element").isLessThan(limit);
+	}
+
+	@Test
+	void costOfNestedSortedCollectionsInAResultGrowsWithTheirDepth() {
+		assertThat(costOfCategories(12)).isLessThan(4 * costOfCategories(6));
+	}
+
+	private static long costOfCategories(int depth) {
+		Category root = Stream.iterate(new Category(0, new TreeSet<>(), new TreeMap<>()), Category::parent)
+			.skip(depth)
+			.findFirst()
+			.orElseThrow();
+		return allocation(() -> ObjectGraph.ofResult(ResolvableType.NONE, root));
+	}
+
+	@Test
+	void orderAndContentOfSortedCollectionsInAResultCount() {
+		ResolvableType set = ResolvableType.forClass(SortedSet.class);
+		NavigableSet<Integer> numbers = new TreeSet<>(Set.of(1, 2));
+		assertThat(ObjectGraph.ofResult(set, numbers)).isEqualTo(ObjectGraph.ofResult(set, new TreeSet<>(numbers)))
+			.isNotEqualTo(ObjectGraph.ofResult(set, numbers.descendingSet()));
+		ResolvableType map = ResolvableType.forClass(SortedMap.class);
+		NavigableMap<Integer, String> names = new TreeMap<>(Map.of(1, "a", 2, "a"));
+		assertThat(ObjectGraph.ofResult(map, names)).isEqualTo(ObjectGraph.ofResult(map, new TreeMap<>(names)))
+			.isNotEqualTo(ObjectGraph.ofResult(map, names.descendingMap()))
+			.isNotEqualTo(ObjectGraph.ofResult(map, new TreeMap<>(Map.of(1, "a", 2, "b"))));
 	}
 
 	private static long allocation(Runnable work) {
@@ -219,6 +250,21 @@ class LargeValuesTests {
 	}
 
 	record Line(long id, BigDecimal price, Currency currency) {
+	}
+
+	record Category(int level, SortedSet<Category> children,
+			SortedMap<Category, Integer> counts) implements Comparable<Category> {
+
+		Category parent() {
+			return (this.level % 2 == 0) ? new Category(this.level + 1, new TreeSet<>(Set.of(this)), new TreeMap<>())
+					: new Category(this.level + 1, new TreeSet<>(), new TreeMap<>(Map.of(this, 1)));
+		}
+
+		@Override
+		public int compareTo(Category other) {
+			return Integer.compare(this.level, other.level);
+		}
+
 	}
 
 	record Tree(Tree left, Tree right, int value) {
