@@ -18,6 +18,8 @@ package dev.distributedlock.idempotency;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.security.Principal;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +32,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import dev.distributedlock.LockKey;
 import dev.distributedlock.idempotency.ObjectGraph.UnreadableException;
 import dev.distributedlock.interceptor.DeclarationSite;
+import dev.distributedlock.internal.Sha256;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;
@@ -77,11 +79,6 @@ final class RequestDigests {
 	private RequestDigests() {
 	}
 
-	/** Returns the digests of a call without a tenant. */
-	static String of(Method method, String key, @Nullable Object[] arguments, Set<String> ignored) {
-		return of(method, key, arguments, ignored, List.of());
-	}
-
 	/**
 	 * Returns the digests of a call.
 	 * @param key the key of the call, which is the salt of the digests
@@ -115,14 +112,16 @@ final class RequestDigests {
 					+ ": pass values, not requests, streams or services. If a field is not part of the request, add "
 					+ "its path to the attribute 'ignore' of @Idempotent", ex.getCause());
 		}
+		String salt = key.replace("%", "%25").replace(":", "%3A") + ":";
 		return found.entrySet()
 			.stream()
-			.map((path) -> path.getKey() + " " + digest(key, path.getValue()))
+			.map((path) -> path.getKey() + " " + digest(salt, path.getValue()))
 			.collect(Collectors.joining("\n"));
 	}
 
-	private static String digest(String key, String content) {
-		return LockKey.digest(key, ("=" + content).getBytes(StandardCharsets.UTF_8)).substring(0, DIGEST_LENGTH);
+	private static String digest(String salt, String content) {
+		String encoded = HexFormat.of().formatHex(("=" + content).getBytes(StandardCharsets.UTF_8));
+		return Base64.getUrlEncoder().encodeToString(Sha256.of(salt + encoded)).substring(0, DIGEST_LENGTH);
 	}
 
 	/**

@@ -169,7 +169,7 @@ class GeneratedTypesTests {
 
 	private static String request(Object argument) {
 		Method method = ClassUtils.getMethod(Choices.class, "describe", Object.class);
-		return RequestDigests.of(method, "7", new Object[] { argument }, Set.of());
+		return RequestDigests.of(method, "7", new Object[] { argument }, Set.of(), List.of());
 	}
 
 	private interface Property {

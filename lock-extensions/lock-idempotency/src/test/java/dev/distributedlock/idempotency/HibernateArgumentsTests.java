@@ -288,7 +288,7 @@ class HibernateArgumentsTests {
 
 	private static String request(Object argument) {
 		return RequestDigests.of(ClassUtils.getMethod(Choices.class, "describe", Object.class), "7",
-				new Object[] { argument }, Set.of());
+				new Object[] { argument }, Set.of(), List.of());
 	}
 
 	@Entity(name = "customer")

@@ -167,7 +167,7 @@ class IgnoredPathsTests {
 	}
 
 	private static String request(Order order, String... ignored) {
-		return RequestDigests.of(PLACE, "7", new Object[] { order }, Set.of(ignored));
+		return RequestDigests.of(PLACE, "7", new Object[] { order }, Set.of(ignored), List.of());
 	}
 
 	private static Authentication signIn(String name, String details) {

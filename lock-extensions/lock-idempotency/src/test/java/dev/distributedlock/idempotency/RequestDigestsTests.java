@@ -108,7 +108,8 @@ class RequestDigestsTests {
 		assertThat(RequestDigests.isSame(declared("first", new Payment(5, "EUR"), List.of(new Payment(6, "EUR"))),
 				declared("later", later, List.of(later))))
 			.isFalse();
-		String more = RequestDigests.of(method("pay", 2), "7", new Object[] { new Payment(5, "EUR"), "web" }, Set.of());
+		String more = RequestDigests.of(method("pay", 2), "7", new Object[] { new Payment(5, "EUR"), "web" }, Set.of(),
+				List.of());
 		assertThat(RequestDigests.isSame(request(new Payment(5, "EUR")), more)).isTrue();
 		assertThat(RequestDigests.isSame(more, request(new Payment(5, "EUR")))).isTrue();
 		assertThat(RequestDigests.isSame(more, request(new Payment(6, "EUR")))).isFalse();
@@ -184,7 +185,7 @@ class RequestDigestsTests {
 	private static String request(String key, @Nullable Authentication user) {
 		SecurityContextHolder.getContext().setAuthentication(user);
 		try {
-			return RequestDigests.of(method("pay", 1), key, new Object[] { 5 }, Set.of());
+			return RequestDigests.of(method("pay", 1), key, new Object[] { 5 }, Set.of(), List.of());
 		}
 		finally {
 			SecurityContextHolder.clearContext();
@@ -203,7 +204,7 @@ class RequestDigestsTests {
 	@Test
 	void digestsOfEqualArgumentsDifferByKey() {
 		assertThat(request("4111"))
-			.isNotEqualTo(RequestDigests.of(method("pay", 1), "8", new Object[] { "4111" }, Set.of()));
+			.isNotEqualTo(RequestDigests.of(method("pay", 1), "8", new Object[] { "4111" }, Set.of(), List.of()));
 	}
 
 	/** Annotations for responses are ignored. */
@@ -374,11 +375,11 @@ class RequestDigestsTests {
 	}
 
 	private String request(Object argument) {
-		return RequestDigests.of(method("pay", 1), "7", new Object[] { argument }, Set.of());
+		return RequestDigests.of(method("pay", 1), "7", new Object[] { argument }, Set.of(), List.of());
 	}
 
 	private static String declared(String method, Object... arguments) {
-		return RequestDigests.of(method(method, arguments.length), "7", arguments, Set.of());
+		return RequestDigests.of(method(method, arguments.length), "7", arguments, Set.of(), List.of());
 	}
 
 	private static Method method(String name, int parameters) {

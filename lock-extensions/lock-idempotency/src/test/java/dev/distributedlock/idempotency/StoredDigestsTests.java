@@ -286,7 +286,7 @@ class StoredDigestsTests {
 
 	static String lines(String method, Object argument, String... ignored) {
 		Method declared = ClassUtils.getMethod(Methods.class, method, (Class<?>[]) null);
-		return RequestDigests.of(declared, "7", new Object[] { argument }, Set.of(ignored))
+		return RequestDigests.of(declared, "7", new Object[] { argument }, Set.of(ignored), List.of())
 			.lines()
 			.filter((line) -> line.startsWith("value"))
 			.collect(Collectors.joining("\n"));
