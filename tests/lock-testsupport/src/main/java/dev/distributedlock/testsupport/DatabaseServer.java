@@ -359,6 +359,15 @@ public abstract class DatabaseServer extends TestServer {
 			return "no program, which .ci/servers mysql fetches with micromamba, or an address such as jdbc:mysql://host/test?user=u&password=p";
 		}
 
+		/** Only the Performance Schema lists lock waits. They need no instrumentation. */
+		@Override
+		List<String> prepare(Path program, Path data, int port) throws IOException {
+			return concat(super.prepare(program, data, port),
+					List.of("--performance-schema=ON", "--performance-schema-instrument=%=OFF",
+							"--performance-schema-digests-size=0", "--performance-schema-error-size=0",
+							"--performance-schema-events-statements-history-long-size=0"));
+		}
+
 		@Override
 		List<String> installation(Path program) {
 			return List.of(program.toString(), "--no-defaults", "--initialize-insecure");
