@@ -17,17 +17,22 @@ package dev.distributedlock.idempotency;
 
 import java.io.IOException;
 import java.io.Writer;
+import java.lang.reflect.Type;
 import java.util.List;
 import java.util.function.Supplier;
 
 import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import com.fasterxml.jackson.databind.ser.impl.FailingSerializer;
+import com.fasterxml.jackson.databind.ser.impl.SimpleFilterProvider;
 import com.fasterxml.jackson.databind.ser.std.IterableSerializer;
 import dev.distributedlock.idempotency.ResultJson.ResponseWriter;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +45,8 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Writes responses as an application with Jackson 2 does. Jackson 3 ignores that
- * version's modules and serializers, so it would accept a map that reveals a masked
- * property as a copy of a bean.
+ * version's modules and serializers, so it would store a masked property whole, and
+ * accept a map that reveals it as a copy of a bean.
  */
 final class Jackson2Responses {
 
@@ -63,6 +68,9 @@ final class Jackson2Responses {
 	/** Loaded only if Jackson 2 is present. */
 	private static final class MapperWriter implements ResponseWriter {
 
+		/** The name by which Spring Boot's converter chooses among several mappers. */
+		private static final String INJECTED = "objectMapper";
+
 		private final Supplier<ObjectMapper> mapper;
 
 		/** The application may configure its mapper until it has started. */
@@ -75,13 +83,21 @@ final class Jackson2Responses {
 			// copy() rejects a subclass that does not override it.
 			ObjectMapper copy = new ObjectMapper(application) {
 			};
+			if (copy.getSerializationConfig().getFilterProvider() == null) {
+				// A controller may supply filters. The other masks apply without them.
+				copy.setFilterProvider(new SimpleFilterProvider().setFailOnUnknownId(false));
+			}
 			return copy.disable(SerializationFeature.INDENT_OUTPUT, SerializationFeature.CLOSE_CLOSEABLE)
+				.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
 				.registerModule(new SimpleModule("stored-results").setSerializerModifier(new NoOneShotValues()));
 		}
 
 		static List<ResponseWriter> all(BeanFactory beans) {
 			ObjectProvider<ObjectMapper> provider = beans.getBeanProvider(ObjectMapper.class);
 			ObjectMapper primary = provider.getIfUnique();
+			if (primary == null && beans.containsBean(INJECTED) && beans.isTypeMatch(INJECTED, ObjectMapper.class)) {
+				primary = beans.getBean(INJECTED, ObjectMapper.class);
+			}
 			// Without a primary bean, any of them may write the response.
 			List<ObjectMapper> found = (primary != null) ? List.of(primary) : provider.stream().toList();
 			return found.isEmpty() ? List.of(new MapperWriter(new ObjectMapper().findAndRegisterModules()))
@@ -89,12 +105,25 @@ final class Jackson2Responses {
 		}
 
 		@Override
-		public void write(Writer target, @Nullable Object value, @Nullable Class<?> view) {
+		public void write(Writer target, Type type, @Nullable Object value, @Nullable Class<?> view) {
+			JavaType declared = this.mapper.get().constructType(type);
+			ObjectWriter writer = this.mapper.get().writerWithView(view);
 			try {
-				this.mapper.get().writerWithView(view).writeValue(target, value);
+				((declared.isContainerType() || declared.isReferenceType()) ? writer.forType(declared) : writer)
+					.writeValue(target, value);
 			}
 			catch (IOException ex) {
 				throw new IllegalArgumentException("Jackson 2 cannot write the result", ex);
+			}
+		}
+
+		@Override
+		public @Nullable Object read(String response, Type type) {
+			try {
+				return this.mapper.get().readValue(response, this.mapper.get().constructType(type));
+			}
+			catch (IOException ex) {
+				throw new IllegalArgumentException("Jackson 2 cannot read the response", ex);
 			}
 		}
 

@@ -29,6 +29,9 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
 import java.time.ZonedDateTime;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalAmount;
+import java.util.Calendar;
 import java.util.Collection;
 import java.util.Date;
 import java.util.Enumeration;
@@ -54,6 +57,7 @@ import tools.jackson.databind.DefaultTyping;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.PropertyName;
 import tools.jackson.databind.SerializationConfig;
@@ -93,6 +97,9 @@ import org.springframework.core.io.InputStreamSource;
  */
 final class StorageMapper {
 
+	/** Precedes the keys of maps in an outline. */
+	static final String KEY = "\0";
+
 	private static final Map<Class<?>, Function<String, Object>> TIMES = Map.of(Instant.class, Instant::parse,
 			LocalDate.class, LocalDate::parse, LocalTime.class, LocalTime::parse, LocalDateTime.class,
 			LocalDateTime::parse, OffsetTime.class, OffsetTime::parse, OffsetDateTime.class, OffsetDateTime::parse,
@@ -122,6 +129,25 @@ final class StorageMapper {
 		return lenient(application).enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
 			.enable(JsonWriteFeature.ESCAPE_NON_ASCII)
 			.build();
+	}
+
+	/**
+	 * Returns a mapper that writes the values which a response is expected to show. It
+	 * ignores filters, marks the keys of maps, and writes a dash for dates and enums.
+	 */
+	static JsonMapper asOutline(JsonMapper application) {
+		return lenient(application).filterProvider(new SimpleFilterProvider().setFailOnUnknownId(false))
+			.addModule(new SimpleModule("outline").setSerializerModifier(new Outline()))
+			.build();
+	}
+
+	/**
+	 * Returns whether a node is a value that is declared as {@code Object}, with its
+	 * type.
+	 */
+	static boolean hasTypeName(JsonNode node) {
+		return node.isArray() && node.size() == 2 && node.get(0).isString()
+				&& UNTYPED.stream().anyMatch((type) -> type.getName().equals(node.get(0).asString()));
 	}
 
 	private static JsonMapper.Builder lenient(JsonMapper application) {
@@ -189,6 +215,42 @@ final class StorageMapper {
 				ValueSerializer<?> serializer) {
 			boolean oneShot = serializer instanceof IterableSerializer || isOneShot(bean.getBeanClass());
 			return oneShot ? new FailingSerializer("It can be read only once") : serializer;
+		}
+
+	}
+
+	private static final class Outline extends ValueSerializerModifier {
+
+		private static final long serialVersionUID = 1L;
+
+		@Override
+		public ValueSerializer<?> modifySerializer(SerializationConfig config, BeanDescription.Supplier bean,
+				ValueSerializer<?> serializer) {
+			boolean anyFormat = Stream
+				.of(Enum.class, TemporalAccessor.class, TemporalAmount.class, Date.class, Calendar.class)
+				.anyMatch((type) -> type.isAssignableFrom(bean.getBeanClass()));
+			return !anyFormat ? serializer : new ToStringSerializerBase(bean.getBeanClass()) {
+
+				@Override
+				public String valueToString(Object value) {
+					return "-";
+				}
+
+			};
+		}
+
+		@Override
+		public ValueSerializer<?> modifyKeySerializer(SerializationConfig config, JavaType type,
+				BeanDescription.Supplier bean, ValueSerializer<?> serializer) {
+			boolean data = type.hasRawClass(String.class) || type.isTypeOrSubTypeOf(Number.class);
+			return !data ? serializer : new ValueSerializer<Object>() {
+
+				@Override
+				public void serialize(Object key, JsonGenerator json, SerializationContext context) {
+					json.writeName(KEY + key);
+				}
+
+			};
 		}
 
 	}

@@ -44,15 +44,19 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonFilter;
 import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.core.JsonGenerator;
@@ -62,6 +66,8 @@ import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ser.std.SimpleBeanPropertyFilter;
+import tools.jackson.databind.ser.std.SimpleFilterProvider;
 
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -255,6 +261,33 @@ class ResultJsonTests {
 		assertThat(output).contains("'result.number'", "actual classes").doesNotContain("4111 1111");
 	}
 
+	@Test
+	void propertyThatAFilterOmitsIsNotStored() {
+		this.json = new ResultJson(JsonMapper.builder()
+			.propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+			.filterProvider(new SimpleFilterProvider().addFilter("public",
+					SimpleBeanPropertyFilter.serializeAllExcept("card_number")))
+			.build());
+		assertThat(replay(Filtered.class, new Filtered(7, "4111"))).isEqualTo(new Filtered(7, null));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "objectMapper, 4111", "auditMapper, " })
+	void masksAreThoseOfTheMapperThatSpringBootInjects(String plain, String replayed) {
+		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
+		for (String name : List.of("objectMapper", "auditMapper")) {
+			ObjectMapper mapper = new ObjectMapper();
+			if (!name.equals(plain)) {
+				mapper.configOverride(Filtered.class)
+					.setIgnorals(JsonIgnoreProperties.Value.forIgnoredProperties("cardNumber"));
+			}
+			beans.registerSingleton(name, mapper);
+		}
+		this.json = new ResultJson(JsonMapper.shared(), Jackson2Responses.find(beans,
+				new MockEnvironment().withProperty("spring.http.converters.preferred-json-mapper", "jackson2")));
+		assertThat(replay(Filtered.class, new Filtered(7, "4111"))).isEqualTo(new Filtered(7, replayed));
+	}
+
 	@SuppressWarnings("unchecked")
 	private <T> T replay(Type type, T answer) {
 		return (T) this.json.read(returning(type), write(returning(type), answer));
@@ -270,6 +303,10 @@ class ResultJsonTests {
 	}
 
 	record Masked(@JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String number) {
+	}
+
+	@JsonFilter("public")
+	record Filtered(int id, String cardNumber) {
 	}
 
 	record Rows(Iterable<Integer> rows) {

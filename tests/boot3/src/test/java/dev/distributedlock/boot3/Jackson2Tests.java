@@ -72,7 +72,7 @@ class Jackson2Tests {
 	@Test
 	void annotationsApplyToTheReplayedResponse() throws Exception {
 		assertReplayed((key) -> this.results.card(key, new Card("4111")), "{'card_number':'***'}");
-		assertThat(this.results.card(this.key, new Card("4111")).cardNumber()).isEqualTo("4111");
+		assertThat(this.results.card(this.key, new Card("4111")).cardNumber()).isEqualTo("***");
 	}
 
 	@Test
