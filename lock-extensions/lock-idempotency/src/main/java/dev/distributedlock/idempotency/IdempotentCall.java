@@ -18,7 +18,6 @@ package dev.distributedlock.idempotency;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockBusyException;
@@ -171,24 +170,9 @@ final class IdempotentCall implements RowLock {
 
 	@Override
 	public @Nullable Object proceed(MethodInvocation call, RowReporter reporter) throws Throwable {
-		return (this.claim instanceof StoredResult known) ? replay(known, call, reporter)
+		return (this.claim instanceof StoredResult known)
+				? this.calls.replay(known, this.request, this.method).proceed(call, request(), reporter)
 				: this.calls.run(this.id, this.request, this.method, call, () -> reporter.running(request()));
-	}
-
-	private @Nullable Object replay(StoredResult known, MethodInvocation call, RowReporter reporter) throws Throwable {
-		AtomicBoolean replayed = new AtomicBoolean();
-		Object result = MethodBodyAdvisor.proceed(call, (body) -> {
-			Optional<String> mismatch = this.calls.mismatch(known, this.request);
-			mismatch.ifPresent((difference) -> reporter.rejected(request(), difference));
-			Object stored = this.calls.repeat(known, mismatch.isEmpty(), this.method);
-			reporter.replayed(request());
-			replayed.set(true);
-			return stored;
-		});
-		// A row of version 1 has what the advice returned, which must not be changed
-		// twice.
-		return (replayed.get() && StoredRequests.isOfVersion1(known.request()))
-				? this.calls.json().read(this.method, known.json()) : result;
 	}
 
 	/**

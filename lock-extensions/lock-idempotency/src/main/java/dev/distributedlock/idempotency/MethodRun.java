@@ -56,7 +56,7 @@ final class MethodRun implements MethodInterceptor {
 		}
 		this.beginning.run();
 		Object returned = call.proceed();
-		this.result = this.json.write(this.method, returned);
+		this.result = this.json.writeExactly(this.method, returned).orElse(ResultJson.NOT_STORED);
 		return returned;
 	}
 
@@ -68,7 +68,10 @@ final class MethodRun implements MethodInterceptor {
 		return this.state.compareAndExchange(State.EXPECTED, State.SKIPPED) != State.BEGUN;
 	}
 
-	/** Returns the stored form of the result, empty unless the method has returned. */
+	/**
+	 * Returns the stored form of the result: {@link ResultJson#NOT_STORED} if it has no
+	 * exact copy, and empty unless the method has returned.
+	 */
 	Optional<String> result() {
 		return Optional.ofNullable(this.result);
 	}

@@ -50,6 +50,11 @@ final class StoredRequests {
 
 	private static final String CURRENT = VERSION + 2;
 
+	/**
+	 * Follows the version if the result is what the advice around the method returned.
+	 */
+	private static final String ADVISED = " advised";
+
 	private static final Logger logger = LoggerFactory.getLogger(StoredRequests.class);
 
 	private final @Nullable String key;
@@ -90,7 +95,16 @@ final class StoredRequests {
 		return ((this.key != null) ? protect(this.key, request) : request) + CURRENT;
 	}
 
-	static boolean isOfVersion1(String stored) {
+	/** Does the same for a row whose result is not the method's own. */
+	String toStoredWithAdvisedResult(String request) {
+		return toStored(request) + ADVISED;
+	}
+
+	static boolean hasAdvisedResult(String stored) {
+		return isOfVersion1(stored) || stored.endsWith(ADVISED);
+	}
+
+	private static boolean isOfVersion1(String stored) {
 		return !stored.contains(VERSION);
 	}
 
@@ -101,8 +115,8 @@ final class StoredRequests {
 		if (isOfVersion1(stored)) {
 			return compare(stored, RequestDigests.inVersion1(request));
 		}
-		return stored.endsWith(CURRENT) ? compare(stored.substring(0, stored.length() - CURRENT.length()), request)
-				: Optional
+		return (stored.endsWith(CURRENT) || stored.endsWith(CURRENT + ADVISED))
+				? compare(stored.substring(0, stored.lastIndexOf(VERSION)), request) : Optional
 					.of("a later version of this library, so the calls cannot be compared. Upgrade this instance");
 	}
 

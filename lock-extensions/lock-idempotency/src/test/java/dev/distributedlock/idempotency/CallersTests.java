@@ -71,6 +71,16 @@ class CallersTests {
 			.containsExactly("@principal 3Mcvh27wYTyVM3Wx", "@tenant 9IH6CwXGxXkZ2lsE", "@version 2");
 	}
 
+	@Test
+	void rowSaysWhetherItsResultHasPassedTheAdvice() {
+		StoredRequests table = new StoredRequests("secret", List.of());
+		String advised = table.toStoredWithAdvisedResult(request("ann"));
+		assertThat(advised).endsWith("\n@version 2 advised").matches(StoredRequests::hasAdvisedResult);
+		assertThat(StoredRequests.hasAdvisedResult(table.toStored(request("ann")))).isFalse();
+		assertThat(table.difference(advised, request("ann"))).isEmpty();
+		assertThat(table.difference(advised, request("bob"))).isPresent();
+	}
+
 	/** It has neither the tenant nor the container's user. */
 	@ParameterizedTest
 	@NullSource

@@ -167,14 +167,49 @@ class ReplayAdviceTests {
 		};
 		aspect = (call) -> {
 			try {
-				return call.call();
+				return "done: " + call.call();
 			}
 			catch (IllegalStateException ex) {
 				return "pending";
 			}
 		};
 		assertThat(List.of(payments.pay("k", 5), payments.pay("k", 5))).containsOnly("pending");
+		aspect = (call) -> "denied";
+		assertThat(payments.pay("k", 5)).isEqualTo("denied");
 		assertThat(paid()).isOne();
+	}
+
+	/** The copy of a bean that is declared as {@code Object} is a map. */
+	@Test
+	void aspectThatDoesNotRecognizeACopyStillMasksIt() {
+		aspect = (call) -> {
+			Object result = call.call();
+			return (result instanceof Card card) ? "*" + card.number().substring(12) : result;
+		};
+		assertThat(List.of(payments.untyped("k"), payments.untyped("k"))).containsOnly("*1234");
+		assertThat(jdbc.queryForObject("select result from distributed_lock_result", String.class))
+			.doesNotContain("4111");
+		assertThat(paid()).isOne();
+	}
+
+	/** The client must learn that its first request may have succeeded. */
+	@Test
+	void aspectDoesNotHideAMismatch() {
+		payments.pay("k", 5);
+		for (boolean rethrows : List.of(false, true)) {
+			aspect = (call) -> {
+				try {
+					return call.call();
+				}
+				catch (RuntimeException ex) {
+					if (rethrows) {
+						throw new IllegalStateException(ex);
+					}
+					return "failed";
+				}
+			};
+			assertThatExceptionOfType(IdempotencyMismatchException.class).isThrownBy(() -> payments.pay("k", 6));
+		}
 	}
 
 	@Test
@@ -267,6 +302,9 @@ class ReplayAdviceTests {
 		SecurityContextHolder.getContext().setAuthentication(new TestingAuthenticationToken("ann", "", authorities));
 	}
 
+	record Card(String number) {
+	}
+
 	@EnableCaching
 	@EnableRetry
 	@EnableMethodSecurity
@@ -287,6 +325,13 @@ class ReplayAdviceTests {
 		@Idempotent(name = "lines", key = "#key")
 		public List<String> lines(String key) {
 			return new ArrayList<>(List.of(write(key)));
+		}
+
+		@Transactional
+		@Idempotent(name = "untyped", key = "#key")
+		public Object untyped(String key) {
+			write(key);
+			return new Card("4111000000001234");
 		}
 
 		@Transactional(noRollbackFor = UnsupportedOperationException.class)
