@@ -177,7 +177,10 @@ class SecretIntegrationTests {
 		JdbcTemplate jdbc = bank.bean(JdbcTemplate.class);
 		jdbc.update("delete from distributed_lock_result");
 		charge(instance, "123").expect(200);
-		return jdbc.queryForObject("select request from distributed_lock_result", String.class).lines().toList();
+		return jdbc.queryForObject("select request from distributed_lock_result", String.class)
+			.lines()
+			.filter((line) -> !line.startsWith("@version "))
+			.toList();
 	}
 
 	private Response charge(Instance instance, String cvv) {
