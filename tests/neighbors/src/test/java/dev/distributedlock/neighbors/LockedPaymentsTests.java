@@ -59,6 +59,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -164,6 +165,20 @@ class LockedPaymentsTests {
 			.matches(LockLostException::isRetryable);
 		assertThat(paid()).isZero();
 		reset();
+		wallets.pay("k", 7);
+		assertThat(paid()).isOne();
+	}
+
+	@Test
+	void callersTransactionKeepsTheLeaseAndItsRollbackFreesTheKey() {
+		DefaultLockRegistry locks = context.getBean(DefaultLockRegistry.class);
+		context.getBean(TransactionTemplate.class).executeWithoutResult((status) -> {
+			assertThat(wallets.pay("k", 7)).isEqualTo(wallets.pay("k", 7));
+			assertThat(locks.held()).isNotEmpty();
+			status.setRollbackOnly();
+		});
+		assertThat(locks.held()).isEmpty();
+		assertThat(paid()).isZero();
 		wallets.pay("k", 7);
 		assertThat(paid()).isOne();
 	}
