@@ -33,11 +33,10 @@ import java.util.stream.Stream;
 
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.interceptor.TypeHierarchy;
-import dev.distributedlock.interceptor.call.DistributedLockAdvisor;
+import dev.distributedlock.interceptor.call.NestedProxies;
 import dev.distributedlock.leader.LeaderElection;
 import dev.distributedlock.store.LockStore;
 
-import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.FactoryBean;
@@ -154,8 +153,7 @@ final class DestructionOrder {
 	private static boolean isWorker(Object bean, List<String> packages) {
 		Class<?> product = (bean instanceof FactoryBean<?> factory) ? factory.getObjectType() : null;
 		if (bean instanceof Executor || (product != null && Executor.class.isAssignableFrom(product))
-				|| (bean instanceof Advised proxy
-						&& Arrays.stream(proxy.getAdvisors()).anyMatch(DistributedLockAdvisor.class::isInstance))) {
+				|| NestedProxies.isLocking(bean)) {
 			return true;
 		}
 		return TypeHierarchy.of(bean.getClass())

@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.interceptor.call;
 
+import java.util.Arrays;
 import java.util.List;
 
 import org.aopalliance.intercept.MethodInterceptor;
@@ -42,22 +43,30 @@ public final class ArgumentValidation implements BeanPostProcessor {
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		if (bean instanceof Advised advised && !advised.isFrozen()) {
-			Advisor[] advisors = advised.getAdvisors();
-			int lock = advisors.length;
-			for (int i = 0; i < advisors.length; i++) {
-				if (advisors[i] instanceof DistributedLockAdvisor) {
-					lock = i;
-				}
-				if (i > lock && advisors[i] instanceof PointcutAdvisor advisor
-						&& advisor.getAdvice() instanceof MethodValidationInterceptor validation) {
-					Pointcut locked = ((PointcutAdvisor) advisors[lock]).getPointcut();
-					advised.addAdvisor(lock, new DefaultPointcutAdvisor(
-							Pointcuts.intersection(locked, advisor.getPointcut()), new ArgumentCheck(validation)));
-				}
+		for (Advised proxy : NestedProxies.of(bean)) {
+			// An inner proxy may be that of another bean.
+			if (!proxy.isFrozen() && NestedProxies.lockAdvisor(proxy).isPresent()
+					&& Arrays.stream(proxy.getAdvisors()).noneMatch((it) -> it.getAdvice() instanceof ArgumentCheck)) {
+				addCheck(proxy);
 			}
 		}
 		return bean;
+	}
+
+	private static void addCheck(Advised advised) {
+		Advisor[] advisors = advised.getAdvisors();
+		int lock = advisors.length;
+		for (int i = 0; i < advisors.length; i++) {
+			if (advisors[i] instanceof DistributedLockAdvisor) {
+				lock = i;
+			}
+			if (i > lock && advisors[i] instanceof PointcutAdvisor advisor
+					&& advisor.getAdvice() instanceof MethodValidationInterceptor validation) {
+				Pointcut locked = ((PointcutAdvisor) advisors[lock]).getPointcut();
+				advised.addAdvisor(lock, new DefaultPointcutAdvisor(
+						Pointcuts.intersection(locked, advisor.getPointcut()), new ArgumentCheck(validation)));
+			}
+		}
 	}
 
 	private static final class ArgumentCheck implements MethodInterceptor {

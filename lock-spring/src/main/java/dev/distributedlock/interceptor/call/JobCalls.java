@@ -37,7 +37,6 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.aop.Advisor;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
@@ -48,9 +47,8 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
  * advice that distinguishes scheduled runs from manual calls.
  */
 // That advice must be the outermost one: behind @Async, both kinds of calls look the
-// same.
-// This post-processor has no order, so it runs after those that add @Async and
-// @Retryable.
+// same. This post-processor has no order, so it runs after those that add @Async and
+// @Retryable. It is defined after NestedProxies.
 public final class JobCalls implements BeanPostProcessor {
 
 	private static final String RUN = JobRun.class.getName();
@@ -67,35 +65,31 @@ public final class JobCalls implements BeanPostProcessor {
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		if (!(bean instanceof Advised advised) || !(advisorOfJobs(advised) instanceof DistributedLockAdvisor locks)) {
-			return bean;
+		for (Advised proxy : NestedProxies.of(bean)) {
+			NestedProxies.lockAdvisor(proxy)
+				.filter((locks) -> hasNewJobs(proxy))
+				.ifPresent((locks) -> addJobs(proxy, locks));
 		}
+		return bean;
+	}
+
+	/** An inner proxy may be that of another bean. */
+	private boolean hasNewJobs(Advised proxy) {
+		Class<?> type = proxy.getTargetClass();
+		return type != null && this.operations.of(type).values().stream().anyMatch(LockedMethod::job)
+				&& Arrays.stream(proxy.getAdvisors()).noneMatch(CallerAdvisor.class::isInstance);
+	}
+
+	private void addJobs(Advised advised, DistributedLockAdvisor locks) {
 		this.operations.of(Objects.requireNonNull(advised.getTargetClass()))
 			.values()
 			.stream()
 			.filter(LockedMethod::job)
 			.forEach((operation) -> register(locks.jobs(), this.operations, operation).beanCreated());
 		if (!advised.isFrozen()) {
-			MethodInterceptor advice = (invocation) -> noteCaller(locks.jobs(), invocation);
-			advised.addAdvisor(0, new StaticMethodMatcherPointcutAdvisor(advice) {
-
-				@Override
-				public boolean matches(Method method, Class<?> targetClass) {
-					return JobCalls.this.operations.find(method, targetClass).filter(LockedMethod::job).isPresent();
-				}
-
-			});
+			advised.addAdvisor(0,
+					new CallerAdvisor(this.operations, (invocation) -> noteCaller(locks.jobs(), invocation)));
 		}
-		return bean;
-	}
-
-	private @Nullable Advisor advisorOfJobs(Advised proxy) {
-		Class<?> type = proxy.getTargetClass();
-		return Arrays.stream(proxy.getAdvisors())
-			.filter((advisor) -> advisor instanceof DistributedLockAdvisor && type != null
-					&& this.operations.of(type).values().stream().anyMatch(LockedMethod::job))
-			.findAny()
-			.orElse(null);
 	}
 
 	private @Nullable Object noteCaller(JobLocks jobs, MethodInvocation invocation) throws Throwable {
@@ -135,6 +129,24 @@ public final class JobCalls implements BeanPostProcessor {
 
 	private static DeclarationSite site(LockedMethod operation) {
 		return operation.locks().get(0).declaration();
+	}
+
+	private static final class CallerAdvisor extends StaticMethodMatcherPointcutAdvisor {
+
+		private static final long serialVersionUID = 1L;
+
+		private final transient LockedMethodSource operations;
+
+		CallerAdvisor(LockedMethodSource operations, MethodInterceptor advice) {
+			super(advice);
+			this.operations = operations;
+		}
+
+		@Override
+		public boolean matches(Method method, Class<?> targetClass) {
+			return this.operations.find(method, targetClass).filter(LockedMethod::job).isPresent();
+		}
+
 	}
 
 }

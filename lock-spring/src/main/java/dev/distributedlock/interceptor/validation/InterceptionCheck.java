@@ -17,7 +17,6 @@ package dev.distributedlock.interceptor.validation;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,13 +26,12 @@ import java.util.function.Predicate;
 import dev.distributedlock.interceptor.CalledMethod;
 import dev.distributedlock.interceptor.InvalidLockDeclarationException;
 import dev.distributedlock.interceptor.TypeHierarchy;
-import dev.distributedlock.interceptor.call.DistributedLockAdvisor;
+import dev.distributedlock.interceptor.call.NestedProxies;
 import dev.distributedlock.interceptor.declaration.LockAnnotations;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -96,7 +94,7 @@ final class InterceptionCheck implements StartupCheck {
 	}
 
 	void checkEarlyReference(String name, Object reference) {
-		if (isLocking(reference)) {
+		if (NestedProxies.isLocking(reference)) {
 			this.referredEarly.add(name);
 			DeclarationErrors.throwAll(List.of((mistakes) -> check(name, reference, mistakes)));
 		}
@@ -104,7 +102,7 @@ final class InterceptionCheck implements StartupCheck {
 
 	/** Checks a bean of any scope, or the product of a factory bean. */
 	void checkCreated(String name, Object bean) {
-		if (isLocking(bean) && AopUtils.isCglibProxy(bean)
+		if (NestedProxies.isLocking(bean) && AopUtils.isCglibProxy(bean)
 				&& TypeHierarchy.of(bean.getClass()).stream().anyMatch((type) -> type.getName().equals(FILTER))) {
 			logger.warn("Bean '{}' is a servlet filter with a locked method. Its final init() method cannot run on a "
 					+ "proxy, and fails with a NullPointerException. Use LockOperations in the filter, or move the "
@@ -151,7 +149,7 @@ final class InterceptionCheck implements StartupCheck {
 		if (target == null) {
 			return;
 		}
-		if (!isLocking(bean)) {
+		if (!NestedProxies.isLocking(bean)) {
 			check(name, target, mistakes);
 			return;
 		}
@@ -221,11 +219,6 @@ final class InterceptionCheck implements StartupCheck {
 		return this.beans.containsBeanDefinition(name)
 				&& this.beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition
 				&& definition.getTargetType() != null && ClassUtils.getUserClass(definition.getTargetType()) == type;
-	}
-
-	private static boolean isLocking(Object proxy) {
-		return proxy instanceof Advised advised
-				&& Arrays.stream(advised.getAdvisors()).anyMatch(DistributedLockAdvisor.class::isInstance);
 	}
 
 	private static boolean isReached(Method method, Class<?> type, Object proxy) {
