@@ -86,8 +86,15 @@ final class InterceptionCheck implements StartupCheck {
 	public void check(DeclarationErrors mistakes) {
 		for (String name : this.beans.getSingletonNames()) {
 			Object bean = this.beans.getSingleton(name);
-			if (bean != null) {
-				mistakes.collect(() -> check(name, bean, mistakes));
+			try {
+				if (bean != null) {
+					mistakes.collect(() -> check(name, bean, mistakes));
+				}
+			}
+			// Spring does not inspect an object that was registered as a singleton, so
+			// its methods may mention the classes of an optional dependency.
+			catch (LinkageError ex) {
+				logger.debug("Bean '{}' could not be checked for locks", name, ex);
 			}
 		}
 		this.started = true;
