@@ -16,6 +16,7 @@
 package dev.distributedlock.job;
 
 import java.lang.reflect.Method;
+import java.time.Clock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,9 +42,12 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.config.CronTask;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.Task;
+import org.springframework.util.StringUtils;
 import org.springframework.util.StringValueResolver;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Lets Spring parse the {@link Scheduled @Scheduled} annotations of jobs. Thread-safe.
@@ -60,6 +65,8 @@ public final class ScheduleParser implements JobSchedules {
 
 	private final ConfigurableListableBeanFactory beans;
 
+	private final SchedulerClocks clocks;
+
 	private final List<ConfigurableApplicationContext> children = new CopyOnWriteArrayList<>();
 
 	private final Map<DeclarationSite, Parsed> parsed = new ConcurrentHashMap<>();
@@ -67,9 +74,11 @@ public final class ScheduleParser implements JobSchedules {
 	/**
 	 * Creates a parser.
 	 * @param beans resolves placeholders and expressions, and provides Spring's tasks
+	 * @param clocks provides the zones of cron expressions that have none
 	 */
-	public ScheduleParser(ConfigurableListableBeanFactory beans) {
+	public ScheduleParser(ConfigurableListableBeanFactory beans, SchedulerClocks clocks) {
 		this.beans = beans;
+		this.clocks = clocks;
 	}
 
 	@Override
@@ -148,7 +157,7 @@ public final class ScheduleParser implements JobSchedules {
 
 	private Optional<List<Task>> parse(DeclarationSite job) {
 		try {
-			return Optional.of(new Processor().parse(job.method(), new EmbeddedValueResolver(factoryOf(job))));
+			return Optional.of(annotations(job.method()).flatMap((schedule) -> parse(job, schedule)).toList());
 		}
 		catch (RuntimeException ex) {
 			// Spring reports invalid schedules, and a run without one causes a warning.
@@ -157,22 +166,39 @@ public final class ScheduleParser implements JobSchedules {
 		}
 	}
 
+	/** The schedules of a method replace those of the method that it overrides. */
+	private static Stream<Scheduled> annotations(Method job) {
+		return MergedAnnotations.from(job, SearchStrategy.TYPE_HIERARCHY)
+			.stream(Scheduled.class)
+			.filter(MergedAnnotationPredicates.firstRunOf(MergedAnnotation::getAggregateIndex))
+			.map(MergedAnnotation::synthesize)
+			.distinct();
+	}
+
+	private Stream<Task> parse(DeclarationSite job, Scheduled schedule) {
+		StringValueResolver values = new EmbeddedValueResolver(factoryOf(job));
+		return new Processor().parse(schedule, job.method(), values)
+			.map((task) -> (task instanceof CronTask cron
+					&& !StringUtils.hasText(values.resolveStringValue(schedule.zone())))
+							? inZoneOfScheduler(cron, job, schedule.scheduler()) : task);
+	}
+
+	private Task inZoneOfScheduler(CronTask task, DeclarationSite job, String qualifier) {
+		Supplier<Clock> ofChild = SingletonSupplier.of(() -> SchedulerClocks.ofChild(factoryOf(job), qualifier));
+		return new CronTask(task.getRunnable(), new ZonedTrigger(task.getExpression(),
+				() -> this.beans.equals(factoryOf(job)) ? this.clocks.of(qualifier) : ofChild.get()));
+	}
+
 	private record Parsed(Declared result, Set<String> scheduled) {
 	}
 
 	/** Has no scheduler, so its tasks never run. */
 	private static final class Processor extends ScheduledAnnotationBeanPostProcessor {
 
-		List<Task> parse(Method job, StringValueResolver values) {
+		Stream<Task> parse(Scheduled schedule, Method job, StringValueResolver values) {
 			setEmbeddedValueResolver(values);
-			// The schedules of a method replace those of the method that it overrides.
-			MergedAnnotations.from(job, SearchStrategy.TYPE_HIERARCHY)
-				.stream(Scheduled.class)
-				.filter(MergedAnnotationPredicates.firstRunOf(MergedAnnotation::getAggregateIndex))
-				.map(MergedAnnotation::synthesize)
-				.distinct()
-				.forEach((schedule) -> processScheduled(schedule, job, this));
-			return getScheduledTasks().stream().map(ScheduledTask::getTask).toList();
+			processScheduled(schedule, job, this);
+			return getScheduledTasks().stream().map(ScheduledTask::getTask);
 		}
 
 		@Override
