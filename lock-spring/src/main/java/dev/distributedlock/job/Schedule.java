@@ -34,6 +34,7 @@ import org.springframework.scheduling.config.DelayedTask;
 import org.springframework.scheduling.config.FixedDelayTask;
 import org.springframework.scheduling.config.FixedRateTask;
 import org.springframework.scheduling.config.IntervalTask;
+import org.springframework.scheduling.config.OneTimeTask;
 import org.springframework.scheduling.config.Task;
 import org.springframework.scheduling.support.SimpleTriggerContext;
 
@@ -41,9 +42,11 @@ import org.springframework.scheduling.support.SimpleTriggerContext;
  * The timing of one scheduled run: what it claims, and how long it may wait.
  *
  * @param tasks what Spring has scheduled for the job; empty with another scheduler
- * @param triggered when the scheduler called the job
+ * @param triggered when the scheduler called the job; for a call that is early, when it
+ * was due
+ * @param declared the tasks, and the one-time tasks that the run is not for
  */
-record Schedule(List<Task> tasks, Instant triggered) {
+record Schedule(List<Task> tasks, Instant triggered, List<Task> declared) {
 
 	/*-
 	 * A cron run claims its scheduled time. The key contains that time modulo a period, so a
@@ -56,6 +59,9 @@ record Schedule(List<Task> tasks, Instant triggered) {
 	 *
 	 * With a fixed rate or delay, instances have no times in common. A run claims the next
 	 * interval, under a key that contains the schedule.
+	 *
+	 * A one-time task is an interval of one deployment. All runs of its job claim that, and those
+	 * of the other schedules also claim what they would without it.
 	 */
 
 	private static final Duration COMMON_PERIOD = Duration.ofMinutes(10);
@@ -91,7 +97,7 @@ record Schedule(List<Task> tasks, Instant triggered) {
 	private static final long MAX_GAP_SECONDS = 1L << 29;
 
 	/** Schedulers may start a run slightly before its time. */
-	private static final Duration EARLY = Duration.ofMillis(50);
+	static final Duration EARLY = Duration.ofMillis(50);
 
 	/**
 	 * Schedulers wait on the monotonic clock, so a run is early if the wall clock was
@@ -99,8 +105,32 @@ record Schedule(List<Task> tasks, Instant triggered) {
 	 */
 	private static final Duration CORRECTION = Duration.ofSeconds(5);
 
+	Schedule(List<Task> tasks, Instant triggered) {
+		this(tasks, triggered, tasks);
+	}
+
+	/** Returns the schedule of a call at another time. */
+	Schedule at(Instant time) {
+		return new Schedule(this.tasks, time, this.declared);
+	}
+
+	/** Returns the schedule of a call that is for no one-time task, if there is one. */
+	Schedule repeating() {
+		List<Task> repeating = this.tasks.stream().filter((task) -> !(task instanceof OneTimeTask)).toList();
+		return repeating.isEmpty() ? this : new Schedule(repeating, this.triggered, this.declared);
+	}
+
 	/** Returns what a run must claim, in the order of acquisition. */
 	List<Claim> claims() {
+		if (this.tasks.size() == this.declared.size()) {
+			return claimsOfTasks();
+		}
+		return Stream
+			.concat(Stream.of(new Schedule(this.declared, this.triggered).intervalClaim()), claimsOfTasks().stream())
+			.toList();
+	}
+
+	private List<Claim> claimsOfTasks() {
 		if (this.tasks.isEmpty()) {
 			return List.of();
 		}
@@ -112,11 +142,25 @@ record Schedule(List<Task> tasks, Instant triggered) {
 			return (claimTime(interval).compareTo(common) <= 0) ? List.of(shared)
 					: List.of(claim(due, interval.multipliedBy(3), claimTime(interval)), shared);
 		}
-		String id = this.tasks.stream().map(Schedule::idOf).sorted().collect(Collectors.joining(","));
-		Claim next = new Claim(id, Kind.INTERVAL, this::keptUntil);
+		Claim next = intervalClaim();
 		// Spring does not say which of several schedules has triggered a run.
 		boolean cron = crons().findAny().isPresent() && this.triggered.isBefore(due.plus(CORRECTION));
 		return cron ? List.of(next, shared) : List.of(next);
+	}
+
+	private Claim intervalClaim() {
+		String id = this.tasks.stream().map(Schedule::idOf).sorted().collect(Collectors.joining(","));
+		return new Claim(id, Kind.INTERVAL, this::keptUntil);
+	}
+
+	/**
+	 * Returns whether a future cron time can be claimed now, without taking the key of a
+	 * time before it.
+	 */
+	boolean canClaim(Instant time) {
+		return !time.isAfter(this.triggered.plus(COMMON_PERIOD.dividedBy(2)))
+				|| crons().map((cron) -> next(cron, this.triggered))
+					.allMatch((next) -> next == null || !next.isBefore(time));
 	}
 
 	private static Claim claim(Instant due, Duration period, Duration time) {
@@ -171,7 +215,7 @@ record Schedule(List<Task> tasks, Instant triggered) {
 			.orElse(Duration.ofDays(1));
 	}
 
-	private Stream<CronTask> crons() {
+	Stream<CronTask> crons() {
 		return this.tasks.stream().filter(CronTask.class::isInstance).map(CronTask.class::cast);
 	}
 
@@ -191,7 +235,7 @@ record Schedule(List<Task> tasks, Instant triggered) {
 	}
 
 	/** Returns the time at which a run is due if it is slightly early, or else now. */
-	private static Instant notEarly(CronTask task, Instant now) {
+	static Instant notEarly(CronTask task, Instant now) {
 		Instant next = next(task, now);
 		return (next != null
 				&& (!next.isAfter(now.plus(EARLY)) || isAtEndOfInterval(task, now, next, CORRECTION, 1000))) ? next
@@ -234,7 +278,13 @@ record Schedule(List<Task> tasks, Instant triggered) {
 
 	/** Returns the time from now until shortly before the next run. */
 	Duration timeToNext(Instant now) {
-		return Duration.between(now, keptUntil(now, now));
+		Instant from = notBeforeTrigger(now);
+		return Duration.between(from, keptUntil(from, from));
+	}
+
+	/** A call that is early waits as long as a punctual one. */
+	private Instant notBeforeTrigger(Instant now) {
+		return now.isBefore(this.triggered) ? this.triggered : now;
 	}
 
 	/** Returns the shortest time between runs around this one, or else a fallback. */
@@ -279,7 +329,7 @@ record Schedule(List<Task> tasks, Instant triggered) {
 			return shorter(claimedInterval().dividedBy(10), Duration.ofSeconds(1)).multipliedBy(3).dividedBy(2);
 		}
 		Instant due = due();
-		return Duration.between(now, due.plus(shorter(interval(due).dividedBy(2), MAX_HEAD_START)));
+		return Duration.between(notBeforeTrigger(now), due.plus(shorter(interval(due).dividedBy(2), MAX_HEAD_START)));
 	}
 
 	/** Returns whether a cron time since the given moment is that far in the past. */
@@ -366,7 +416,7 @@ record Schedule(List<Task> tasks, Instant triggered) {
 		return started.plus(DEPLOYMENT);
 	}
 
-	private static @Nullable Instant next(CronTask task, Instant from) {
+	static @Nullable Instant next(CronTask task, Instant from) {
 		Instant next = task.getTrigger().nextExecution(new SimpleTriggerContext(from, from, from));
 		// It may be in the past where clocks change by 30 minutes, or not on the hour.
 		return (next != null && next.isAfter(from)) ? next : null;

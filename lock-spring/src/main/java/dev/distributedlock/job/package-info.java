@@ -18,11 +18,12 @@
  *
  * <pre>
  * JobLocks        the jobs of an application
- * ScheduleParser  finds their schedules
+ * ScheduleParser  finds their schedules, and SchedulerClocks their time zones
  * Job             the identity and schedule of one job; JobOptions has its options
  * Caller          distinguishes a scheduled call from a manual one
  * JobRun          one call: claims the run, and runs the method under the job's lock
  * Schedule        derives the claims, wait times and lease of a run
+ * Timetable       finds the time and the schedule that a call is for
  * Backlog         recognizes calls for the missed times of a fixed rate
  * RunClaims       holds these claims, and leaves them to the store
  * ClaimRules      decides whether to ask for a claim again, or to skip for a SkipReason
