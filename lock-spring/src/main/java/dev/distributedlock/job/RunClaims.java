@@ -109,6 +109,8 @@ final class RunClaims {
 					interval, this.options.claimLease());
 			ClaimOutcome outcome = this.store.acquire(call, claim.getKey(), rules, retry);
 			if (outcome instanceof Skipped) {
+				// Otherwise two instances could each skip for a claim of the other.
+				releaseUnused();
 				return outcome;
 			}
 			if (outcome instanceof Claimed claimed) {
@@ -147,8 +149,7 @@ final class RunClaims {
 	}
 
 	/**
-	 * Gives up the claims of a run that has not got the job's lock, apart from cron
-	 * times.
+	 * Gives up the claims of a run that is skipped, apart from cron times.
 	 */
 	synchronized void releaseUnused() {
 		this.pending.forEach(ClaimCalls::release);

@@ -19,6 +19,7 @@ import java.time.Duration;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockOptions;
+import dev.distributedlock.store.StoreTraits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -154,6 +155,31 @@ class JobClaimTests {
 		cluster.time.run();
 		assertThat(instance.count(JobOutcome.SKIPPED)).isEqualTo(31);
 		assertThat(Duration.ofNanos(cluster.time.nanos())).isLessThan(Duration.ofSeconds(1_806));
+	}
+
+	/** The other instance is due between the ends of the first run's two claims. */
+	@Test
+	void callThatIsSkippedKeepsNoClaim() {
+		JobCluster cluster = new JobCluster("rate PT1H", Duration.ofMinutes(61));
+		JobCluster.Instance first = cluster.start(Duration.ZERO, (it) -> {
+		});
+		first.beforeAcquire = (key) -> first.clock.pause(Duration.ofMillis(key.value().contains(".run") ? 600 : 0));
+		JobCluster.Instance other = cluster.start(Duration.ofMillis(3_599_300), (it) -> {
+		});
+		cluster.time.run();
+		assertThat(other.count(JobOutcome.ELSEWHERE)).isOne();
+		assertThat(first.runs).hasSize(2);
+	}
+
+	/** Such a claim is renewed during the run, and is left to the store at its end. */
+	@Test
+	void delayOfAnAsynchronousRunCountsFromItsStartIfTheStoreLimitsLeases() {
+		JobCluster cluster = new JobCluster("delay PT5M", Duration.ofMinutes(11));
+		cluster.asynchronous = true;
+		cluster.traits = StoreTraits.builder().leases(Duration.ofMillis(1), Duration.ofMinutes(1)).build();
+		JobCluster.Instance instance = cluster.start(Duration.ZERO, (it) -> it.clock.pause(Duration.ofSeconds(290)));
+		cluster.time.run();
+		assertThat(instance.runs).hasSize(3);
 	}
 
 	private static void delaySecondCall(JobCluster.Instance instance) {

@@ -67,6 +67,9 @@ final class JobCluster {
 
 	StoreTraits traits = StoreTraits.PLAIN;
 
+	/** Whether each call continues on another thread, as with {@code @Async}. */
+	boolean asynchronous;
+
 	/** Several schedules are separated by {@code " and "}. */
 	JobCluster(String schedules, Duration length) {
 		this.schedules = List.of(schedules.split(" and "));
@@ -155,6 +158,18 @@ final class JobCluster {
 			this.nextCallDelay = Duration.ZERO;
 			Instant called = this.clock.now();
 			try (JobRun run = this.jobs.begin(this.job)) {
+				if (JobCluster.this.asynchronous) {
+					JobCluster.this.time.start(Duration.ZERO, () -> proceed(run, schedule, due));
+				}
+				else {
+					proceed(run, schedule, due);
+				}
+			}
+			this.longestCall = Schedule.longer(this.longestCall, Duration.between(called, this.clock.now()));
+		}
+
+		private void proceed(JobRun run, String schedule, Instant due) {
+			try {
 				run.proceed(new JobCall(this.job.key(), this::acquire, this.registry::findHolder, () -> {
 					this.runs.add(SimulatedClock.isCron(schedule) ? due : this.clock.now());
 					this.work.accept(this);
@@ -167,7 +182,6 @@ final class JobCluster {
 			catch (Throwable ex) {
 				throw new AssertionError(ex);
 			}
-			this.longestCall = Schedule.longer(this.longestCall, Duration.between(called, this.clock.now()));
 		}
 
 	}
