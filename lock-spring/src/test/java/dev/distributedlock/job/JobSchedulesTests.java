@@ -140,6 +140,19 @@ class JobSchedulesTests {
 		assertThat(new Schedule(List.of(cron("0 * * * * *"), hourly), THREE.plusSeconds(30)).claims()).hasSize(1);
 	}
 
+	/** A release may reorder the annotations. */
+	@Test
+	void keyDoesNotDependOnTheOrderOfTheSchedules() {
+		List<Task> tasks = List.of(SimulatedClock.task("rate PT1H"), SimulatedClock.task("delay PT2H"));
+		assertThat(new Schedule(tasks, THREE).claims()).extracting(Schedule.Claim::id)
+			.containsExactly("delay=PT2H,rate=PT1H");
+	}
+
+	@Test
+	void periodOfAnIrregularScheduleIsTheShortestAroundTheRun() {
+		assertThat(at(cron("0 0,1 3 * * *"), THREE.plusSeconds(60)).period(Duration.ZERO)).hasMinutes(1);
+	}
+
 	@Test
 	void runAtStartupDoesNotShortenTheLease() {
 		assertThat(new Schedule(List.of(cron("0 0 3 * * *"), new OneTimeTask(NOTHING, Duration.ZERO)), THREE)
