@@ -16,16 +16,20 @@
 package dev.distributedlock.job;
 
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import dev.distributedlock.LockOptions;
+import dev.distributedlock.job.ApplicationScenario.Event;
+import dev.distributedlock.job.ApplicationScenario.Pace;
 import dev.distributedlock.job.JobScenario.Faults;
 import dev.distributedlock.job.JobScenario.InstancePlan;
 import dev.distributedlock.job.JobScenario.JobPlan;
@@ -46,7 +50,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that jobs never overlap, that no scheduled time or interval runs twice even if
  * runs fail, and that a missing run has a warning unless its instance has crashed.
- * Without faults, compares waiting, lost runs and warnings with ShedLock. Set
+ * Without faults, compares waiting, lost runs and warnings with ShedLock. Application
+ * contexts vary the scheduler, its zone, the clocks, the proxies and the schedules. Set
  * {@code test.job.seeds} for more simulations.
  */
 @Tag("merge")
@@ -56,6 +61,9 @@ class JobSimulationTests {
 
 	/** The days beside ShedLock that are simulated for each change. */
 	private static final int SHORT_RUN = 4;
+
+	/** Each combination of schedules at each pace, apart from the slowest. */
+	private static final int APPLICATIONS = 24;
 
 	private static final JobPlan OUTBOX = JobPlan.of(JobBean.Outbox.class, "*/30 * * * * *", Duration.ofMillis(100));
 
@@ -120,6 +128,51 @@ class JobSimulationTests {
 			.filter((found) -> !found.isEmpty())
 			.findFirst()).hasValueSatisfying(
 					(found) -> assertThat(found).allMatch((it) -> it.startsWith("missing without a warning")));
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void eachDueJobOfAnApplicationRunsOnceAndIsCounted(Event event) {
+		assertThat(IntStream.range(0, APPLICATIONS).boxed().flatMap((seed) -> violations(seed, event))).isEmpty();
+	}
+
+	@Tag("proof")
+	@ParameterizedTest
+	@EnumSource
+	void eachDueJobOfFurtherApplicationsRunsOnceAndIsCounted(Event event) {
+		assertThat(IntStream.range(APPLICATIONS, APPLICATIONS + 4 * SEEDS)
+			.boxed()
+			.flatMap((seed) -> violations(seed, event))).isEmpty();
+	}
+
+	/** Each run needs several commands, so it begins long after its time. */
+	@Test
+	void runsThatBeginCloseTogetherAfterASlowStartAreForDifferentTimes() {
+		List<Long> gaps = new ArrayList<>();
+		for (int seed = 0; seed < 4; seed++) {
+			ApplicationRules rules = ApplicationSimulation.run(new ApplicationScenario(seed, ScheduledBean.Cron.class,
+					Pace.SECONDS, ZoneOffset.UTC, false, seed % 2 == 0, 3, Event.SLOW_START));
+			assertThat(rules.violations()).isEmpty();
+			List<Long> starts = rules.calls().stream().flatMap((call) -> call.executions().stream()).sorted().toList();
+			IntStream.range(1, starts.size()).forEach((i) -> gaps.add(starts.get(i) - starts.get(i - 1)));
+		}
+		assertThat(gaps).anyMatch((gap) -> gap < Duration.ofSeconds(1).toNanos());
+	}
+
+	@Test
+	void bodyThatRunsTwiceOrNeverIsDetected() {
+		ApplicationRules rules = ApplicationSimulation.run(new ApplicationScenario(0, ScheduledBean.Cron.class,
+				Pace.MINUTES, ZoneOffset.UTC, false, false, 1, Event.BUSY_SCHEDULER));
+		rules.calls().get(0).executions().add(0L);
+		rules.calls().get(1).executions().clear();
+		rules.calls().get(2).executions().clear();
+		assertThat(rules.violations()).extracting((it) -> it.substring(0, it.indexOf(':')))
+			.containsExactly("meters", "twice", "missing", "missing");
+	}
+
+	private static Stream<String> violations(int seed, Event event) {
+		ApplicationScenario scenario = ApplicationScenario.random(seed, event);
+		return ApplicationSimulation.run(scenario).violations().stream().limit(1).map((it) -> it + " of " + scenario);
 	}
 
 	static IntStream seeds() {

@@ -54,6 +54,10 @@ final class UnreliableStore {
 
 	private long downUntil;
 
+	private long slowUntil;
+
+	private Duration slowRoundTrip = Duration.ZERO;
+
 	private double lostReplies;
 
 	UnreliableStore(VirtualScheduler time, Random random) {
@@ -71,6 +75,12 @@ final class UnreliableStore {
 		this.downUntil = this.time.nanos() + duration.toNanos();
 	}
 
+	/** Makes each command take about that long, for some time. */
+	void slowDown(Duration roundTrip, Duration duration) {
+		this.slowRoundTrip = roundTrip;
+		this.slowUntil = this.time.nanos() + duration.toNanos();
+	}
+
 	void loseReplies(double probability) {
 		this.lostReplies = probability;
 	}
@@ -85,6 +95,9 @@ final class UnreliableStore {
 	}
 
 	private long latency() {
+		if (this.time.nanos() < this.slowUntil) {
+			return (long) (this.slowRoundTrip.toNanos() * this.random.nextDouble(0.4, 0.6));
+		}
 		return TimeUnit.MICROSECONDS.toNanos(this.random.nextInt(200, 5_000));
 	}
 
