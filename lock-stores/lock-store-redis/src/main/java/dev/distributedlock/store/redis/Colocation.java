@@ -134,13 +134,17 @@ final class Colocation {
 		else if (this.scope == Scope.UNKNOWN) {
 			retrySoon();
 		}
-		if (failure != null
-				&& (RedisErrors.isRetryable(failure) || RedisErrors.isShutDown(RedisErrors.unwrapped(failure)))) {
+		if (failure != null && isUnavailable(failure)) {
 			result.completeExceptionally(failure);
 		}
 		else {
 			result.complete(this.scope);
 		}
+	}
+
+	private static boolean isUnavailable(Throwable failure) {
+		return (RedisErrors.isRetryable(failure) && !RedisErrors.mayBePermanent(failure))
+				|| RedisErrors.isShutDown(RedisErrors.unwrapped(failure));
 	}
 
 	private CompletionStage<Scope> check() {

@@ -17,8 +17,6 @@ package dev.distributedlock.store.redis;
 
 import java.util.function.Consumer;
 
-import dev.distributedlock.LockStoreException;
-
 /**
  * Whether recovery is on. Where it cannot work, scripts are sent without the gate. Claims
  * are still recorded, so that it can be switched on again. Thread-safe.
@@ -66,8 +64,7 @@ final class RecoveryMode {
 	 * sharded.
 	 */
 	void onFailure(Throwable failure) {
-		if (failure instanceof LockStoreException known && !known.isRetryable()
-				&& (this.state != State.PROVED || RedisErrors.isCrossSlot(failure))) {
+		if (RedisErrors.mayBePermanent(failure) && (this.state != State.PROVED || RedisErrors.isCrossSlot(failure))) {
 			switchOff(String.valueOf(failure.getMessage()));
 		}
 	}

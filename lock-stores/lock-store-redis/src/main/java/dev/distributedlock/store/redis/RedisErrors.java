@@ -29,12 +29,15 @@ import org.jspecify.annotations.Nullable;
  * Interprets server errors, regardless of which client reports them. The error code
  * determines the meaning. Before Redis 7, errors within a script are worded differently,
  * so the whole message is searched for the code.
+ * <p>
+ * Only a known mistake is permanent. Proxies, managed services and each server version
+ * report an outage in their own words, so callers retry after any other error.
  */
 final class RedisErrors {
 
 	private static final Pattern CODE = Pattern.compile("(?:^|[ :]-?)(READONLY|LOADING|MASTERDOWN|CLUSTERDOWN|TRYAGAIN"
 			+ "|ASK|MOVED|BUSY|NOREPLICAS|NOSCRIPT|NOAUTH|WRONGPASS|NOPERM|OOM|MISCONF|WRONGTYPE|LOCKFORMAT"
-			+ "|LOCKVERSION|RECOVERING)\\b");
+			+ "|CROSSSLOT|LOCKVERSION|RECOVERING)\\b");
 
 	// the Redis message, which has no error code, for a command within a script
 	private static final Pattern NO_PERMISSION = Pattern.compile("The user executing the script|ACL failure in script");
@@ -50,6 +53,7 @@ final class RedisErrors {
 	// the end of an error; Redis 7 appends the position in the script
 	private static final Pattern END = Pattern.compile("(\\.? script: \\w+, on @user_script:\\d+)?\\.?$");
 
+	/** The known mistakes. */
 	private static final Map<String, String> NEXT_STEP = Map.of( //
 			"NOAUTH", "set a password for the Redis connection", //
 			"WRONGPASS", "correct the user name or password of the Redis connection", //
@@ -57,6 +61,7 @@ final class RedisErrors {
 			"OOM", "the server's memory is full: raise 'maxmemory' or remove other data", //
 			"MISCONF", "the server rejects writes because it cannot save to disk: free disk space", //
 			"WRONGTYPE", "another application uses a key of the same name: choose another key prefix", //
+			"CROSSSLOT", "the keys of a lock must be in one slot: use a server that honors hash tags", //
 			"LOCKVERSION", "use Redis 5 or later. In tests, replace an embedded Redis with a newer one or a container", //
 			"LOCKFORMAT", "a later version of this library has written the lock: upgrade this instance");
 
@@ -91,6 +96,15 @@ final class RedisErrors {
 	/** Returns whether the failure of a stage may be transient. */
 	static boolean isRetryable(Throwable failure) {
 		return unwrapped(failure) instanceof LockStoreException known && known.isRetryable();
+	}
+
+	/**
+	 * Returns whether the server may never accept the script that has failed. The store
+	 * then does without a script that locks do not need.
+	 */
+	static boolean mayBePermanent(Throwable failure) {
+		return unwrapped(failure) instanceof LockStoreException known
+				&& (!known.isRetryable() || known instanceof UnknownErrorException);
 	}
 
 	/**
@@ -142,9 +156,9 @@ final class RedisErrors {
 	}
 
 	/**
-	 * Creates the exception for an error with a code.
+	 * Creates the exception for an error.
 	 * @param what the failed action, as the beginning of a sentence
-	 * @param code the code
+	 * @param code the code, {@code null} if it has no known one
 	 * @param text the error message, without keys
 	 * @param cause the cause, without keys
 	 */
@@ -158,10 +172,21 @@ final class RedisErrors {
 		}
 		// Redisson removes some codes from the message.
 		String reason = (code == null || text.contains(code)) ? text : code + ' ' + text;
+		String message = what + END.matcher(reason).replaceFirst("");
 		String step = (code != null) ? NEXT_STEP.get(code) : null;
-		return new LockStoreException(
-				what + END.matcher(reason).replaceFirst("") + ((step != null) ? ". Next step: " + step : ""), cause,
-				false);
+		return (step != null) ? LockStoreException.nonRetryable(message + ". Next step: " + step, cause)
+				: new UnknownErrorException(message, cause);
+	}
+
+	/** An error that may be an outage or a rejection. */
+	private static final class UnknownErrorException extends LockStoreException {
+
+		private static final long serialVersionUID = 1L;
+
+		UnknownErrorException(String message, @Nullable Throwable cause) {
+			super(message, cause, /* retryable= */ true);
+		}
+
 	}
 
 }

@@ -15,8 +15,13 @@
  */
 package dev.distributedlock.store.redis;
 
+import java.util.List;
+
+import dev.distributedlock.LockStoreException;
 import io.lettuce.core.RedisCommandExecutionException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.redisson.RedissonShutdownException;
 import org.redisson.client.RedisException;
 import org.redisson.client.RedisOutOfMemoryException;
@@ -47,6 +52,26 @@ class RedisErrorsTests {
 			.hasMessage(message);
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "ERR Connection refused", "no upstream host",
+			"ERR Script attempted to access a non local key in a cluster node",
+			"ERR Script attempted to execute a write command while the cluster is down" })
+	void unknownErrorIsRetryableAndShown(String text) {
+		assertThat(ofBothClients(text)).allSatisfy((failure) -> {
+			assertThat(failure).hasMessageEndingWith(text).matches(LockStoreException::isRetryable);
+			assertThat(RedisErrors.mayBePermanent(failure)).isTrue();
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "NOAUTH", "WRONGPASS", "NOPERM", "OOM", "MISCONF", "WRONGTYPE", "CROSSSLOT", "LOCKVERSION",
+			"LOCKFORMAT" })
+	void knownMistakeIsPermanentAndHasANextStep(String code) {
+		assertThat(ofBothClients(code + " planned by test"))
+			.allSatisfy((failure) -> assertThat(failure).hasMessageContainingAll(code, "Next step")
+				.matches((ex) -> !ex.isRetryable()));
+	}
+
 	/** Redisson reports this for connections to a replaced master. */
 	@Test
 	void onlyShutdownOfTheWholeClientIsNotRetryable() {
@@ -66,6 +91,11 @@ class RedisErrorsTests {
 		assertThat(RedissonFailure.of("acquire a lock", failure)).hasMessageContaining("MAXCLIENTS")
 			.hasMessageNotContaining("PING")
 			.matches((ex) -> ex.isRetryable());
+	}
+
+	private static List<LockStoreException> ofBothClients(String text) {
+		return List.of(RedissonFailure.of("acquire a lock", new RedisException(text)),
+				LettuceFailure.of("acquire a lock", new RedisCommandExecutionException(text)));
 	}
 
 }
