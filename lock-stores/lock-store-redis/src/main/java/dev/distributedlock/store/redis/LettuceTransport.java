@@ -97,8 +97,6 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 
 	private final boolean countsAllListeners;
 
-	private volatile boolean metReplica;
-
 	private volatile @Nullable LettuceSentinelWatch sentinels;
 
 	private volatile @Nullable RedisClusterClient topology;
@@ -244,7 +242,6 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 	}
 
 	private void leaveReplica(ScriptCall call, C connection) {
-		this.metReplica = true;
 		leave(way(call), connection);
 	}
 
@@ -299,12 +296,7 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 
 	@Override
 	public String countsListeners() {
-		if (!this.countsAllListeners) {
-			return "0";
-		}
-		// The successor of a demoted master does not count the subscribers of the old
-		// master.
-		return this.metReplica ? "2" : "1";
+		return this.countsAllListeners ? "1" : "0";
 	}
 
 	@Override

@@ -78,8 +78,8 @@ interface RedisTransport {
 
 	/**
 	 * Returns whether the server that runs a script counts the subscribers of a channel,
-	 * as the scripts expect it: {@code "1"} if it counts all of them, {@code "2"} if it
-	 * may not count those from before a failover, and otherwise {@code "0"}.
+	 * as the scripts expect it: {@code "1"} if it counts all of them, and otherwise
+	 * {@code "0"}.
 	 */
 	String countsListeners();
 

@@ -86,8 +86,6 @@ final class RedissonTransport implements RedisTransport {
 	 */
 	private final Map<Object, RedissonInFlightLimit> limits = Collections.synchronizedMap(new WeakHashMap<>());
 
-	private volatile boolean metReplica;
-
 	RedissonTransport(RedissonClient client, RedisKeys keys, int replicas) {
 		this.client = client;
 		this.cluster = client.getConfig().isClusterConfig();
@@ -185,7 +183,6 @@ final class RedissonTransport implements RedisTransport {
 	}
 
 	private void leaveReplica(ScriptCall call) {
-		this.metReplica = true;
 		RedissonDemotedMaster.leave(this.client, call.keys().get(0));
 	}
 
@@ -224,12 +221,7 @@ final class RedissonTransport implements RedisTransport {
 	public String countsListeners() {
 		// Otherwise subscribers may be connected to a different node than the one that
 		// counts them.
-		if (!this.single) {
-			return "0";
-		}
-		// A demoted master keeps its subscribers. They still receive all messages,
-		// but its successor does not count them.
-		return this.metReplica ? "2" : "1";
+		return this.single ? "1" : "0";
 	}
 
 	@Override

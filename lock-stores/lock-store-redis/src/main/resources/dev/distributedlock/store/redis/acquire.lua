@@ -1,7 +1,7 @@
 -- Acquires a lock for an owner, after the release of another owner's grant if there is one.
 -- lease: in ms. channel: of the waiting instance, empty if the owner does not wait. tokens: the
 -- number of tokens. key: the lock's key, for messages. trusted: '1' if the number of listeners to a
--- channel is reliable, '2' if it was until the master changed. previous: the grant to release first,
+-- channel is reliable, otherwise '0'. previous: the grant to release first,
 -- or empty. maxHolders: the limit. floor: the minimum for the first token of a new grant, or nothing.
 -- Returns 1, released, first token, last token, contested
 -- or 0, released, instance, token, held for in µs, remaining in ms, other holders, last token.

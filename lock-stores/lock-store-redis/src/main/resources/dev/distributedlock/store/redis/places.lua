@@ -1,8 +1,9 @@
 -- Places in the queue, and messages to the instances that have them.
 -- The score of a place is the time of its first attempt. A note records the time of the last
--- repeated attempt for each channel. Its name begins with '+' where the number of listeners is
--- reliable, because it then does not replace a listener. After a change of the master it also
--- records the first attempt, because other instances may still rely on that number.
+-- repeated attempt for each channel. Its name begins with '+' if this server counts a listener of that
+-- channel, because it then does not replace the listener. Where listeners are counted, a channel without
+-- one also gets a note for the first attempt: its instance is alive, but may be unable to subscribe, or
+-- may still listen at an old master.
 -- A note is valid for three seconds, as long as the notes exist. Old notes are removed when another
 -- channel is added, and the note without a name records when that was last done. A note follows a
 -- write that needs no memory, so that no instance is considered silent because Redis is out of memory.
@@ -34,8 +35,14 @@ local function enlist(place, now, channel, trusted)
 			error(kept['err'], 0)
 		end
 		redis.pcall('ZREM', queue, place)
-	elseif kept == 1 and (trusted == '2' or added ~= 1) then
-		asked(trusted == '1' and '+' .. channel or channel, now)
+	elseif kept == 1 and trusted == '1' and (redis.pcall('PUBSUB', 'NUMSUB', channel)[2] or 0) > 0 then
+		-- A note from before the subscription would keep the place after the instance has died.
+		redis.pcall('HDEL', notes, channel)
+		if added ~= 1 then
+			asked('+' .. channel, now)
+		end
+	elseif kept == 1 and (trusted == '1' or added ~= 1) then
+		asked(channel, now)
 	end
 end
 local function publish(channel, message)

@@ -1,10 +1,9 @@
 -- Grants to the queue, except during a recovery.
 -- Such a grant lasts for three seconds, until its owner renews it. A place is skipped if its
--- channel has no listeners, because its instance has died. It is also skipped if its channel has made
+-- channel has lost its listeners, because its instance has died. It is also skipped if its channel has made
 -- no attempt for three seconds, because a host can vanish without closing its connections. Where the
 -- number of listeners is not reliable (the instance may listen at another node), only attempts count.
--- After a change of the master, the attempts of instances that listen at the old master replace their
--- listeners. An instance that started later does not know of the change, but finds the notes. Listeners
+-- The same applies to a channel that had no listener at its last attempt (see 'places'). Listeners
 -- are counted before the grant, because messages reach the replicas too and must not announce a grant
 -- that is taken back. A place without further attempts is removed after ten seconds, even if its
 -- instance is alive and the place keeps others from sharing the lock. A place that cannot be parsed,

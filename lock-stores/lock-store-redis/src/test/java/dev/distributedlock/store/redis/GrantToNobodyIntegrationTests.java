@@ -46,7 +46,11 @@ class GrantToNobodyIntegrationTests {
 				.until(() -> String.valueOf(replica.send("INFO", "replication")).contains("master_link_status:up"));
 			subscriber.send("SUBSCRIBE", "grants");
 			acquire(master, "first", "");
-			acquire(master, "second", "grants");
+			try (RespClient counted = master.client()) {
+				counted.send("SUBSCRIBE", "grants");
+				acquire(master, "second", "grants");
+				counted.send("UNSUBSCRIBE", "grants");
+			}
 			assertThat(master.send("EVAL", LockScript.RELEASE.text(), "4", "lock", "token", "queue", "asked", "first\n",
 					"1\nkey\n"))
 				.isEqualTo(1L);

@@ -126,9 +126,11 @@ class RedissonLockStoreFaultIntegrationTests {
 			}
 		}
 		for (int i = 0; i < 500; i++) {
+			get(this.store.release(LockKey.of("k", i), "b"));
 			assertThat(get(this.store.release(LockKey.of("k", i), "a"))).isTrue();
 		}
-		assertThat(this.view.all()).filteredOn((name) -> !name.matches("lock:\\{b00}:(gate|roster).*"))
+		// The notes of the waiters expire within three seconds.
+		assertThat(this.view.all()).filteredOn((name) -> !name.matches("lock:\\{b00}:(gate|roster).*|.*:asked:.*"))
 			.hasSize(64)
 			.allMatch((name) -> name.matches("lock:\\{b[0-6][0-9]}:token"));
 	}
@@ -301,28 +303,6 @@ class RedissonLockStoreFaultIntegrationTests {
 
 	private void demote() {
 		this.server.send("REPLICAOF", "127.0.0.1", Integer.toString(RedisServer.freePort()));
-	}
-
-	@Test
-	void listenersAreNotCountedWhereTheMasterHasChanged() throws Exception {
-		acquire("a");
-		get(this.store.acquire(command(KEY, "b", true)));
-		get(this.store.acquire(command(KEY, "b", true)));
-		assertThat(hasNoteThatReplacesAListener()).isFalse();
-		this.server.send("REPLICAOF", "127.0.0.1", Integer.toString(RedisServer.freePort()));
-		assertThat(failure(this.store.acquire(command(KEY, "b", true)))).hasMessageContaining("READONLY");
-		this.server.send("REPLICAOF", "NO", "ONE");
-		Awaitility.await("the server notes when waiters ask instead")
-			.atMost(Duration.ofSeconds(20))
-			.ignoreExceptions()
-			.until(() -> get(this.store.acquire(command(KEY, "b", true))) instanceof Denied
-					&& hasNoteThatReplacesAListener());
-	}
-
-	/** The names of the other notes begin with '+'. */
-	private boolean hasNoteThatReplacesAListener() {
-		return ((List<?>) this.server.send("HKEYS", new RedisKeys("lock").asked(KEY))).stream()
-			.anyMatch((name) -> name.toString().startsWith("lock:grants:"));
 	}
 
 	@Test

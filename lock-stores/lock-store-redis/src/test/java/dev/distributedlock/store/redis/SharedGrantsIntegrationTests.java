@@ -140,8 +140,11 @@ class SharedGrantsIntegrationTests {
 	@Test
 	void waiterWhoseInstanceIsGoneDoesNotKeepReadersOutAtAll() throws Exception {
 		granted(reader("holder", false));
-		// Nobody subscribes to its channel.
-		assertThat(get(this.store.acquire(alone("dead", true)))).isInstanceOf(Denied.class);
+		try (RespClient listener = this.server.client()) {
+			listener.send("SUBSCRIBE", "dead");
+			assertThat(attempt("dead", "dead", 1)).startsWith(0L);
+			listener.send("UNSUBSCRIBE", "dead");
+		}
 		granted(reader("next", false));
 		assertThat(get(this.store.release(KEY, "holder"))).isTrue();
 		assertThat(get(this.store.release(KEY, "next"))).isTrue();
