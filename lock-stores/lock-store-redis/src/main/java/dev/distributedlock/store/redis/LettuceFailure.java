@@ -60,10 +60,10 @@ final class LettuceFailure {
 		return new LockStoreException(what + "no connection (" + root(cause) + ")", cause, true);
 	}
 
-	/** Returns whether a server rejected a write because it is a replica. */
-	static boolean isReadOnly(Throwable failure) {
+	/** Returns whether the server that has rejected a command may have been replaced. */
+	static boolean mayBeOldMaster(Throwable failure) {
 		RedisCommandExecutionException response = Causes.find(failure, RedisCommandExecutionException.class);
-		return response != null && RedisErrors.isReadOnly(String.valueOf(response.getMessage()));
+		return response != null && RedisErrors.mayBeOldMaster(String.valueOf(response.getMessage()));
 	}
 
 	/** Returns whether a failure is a timeout. */

@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
 final class LettuceTransport<C extends StatefulConnection<String, String>> implements RedisTransport {
 
 	/*-
-	 * A connection that times out, or that leads to a replica, is closed together with
+	 * A connection that times out, or that may lead to an old master, is closed with
 	 * all its in-flight commands, whose outcomes are unknown. The next command opens a
 	 * new connection to the master that Sentinel reports at that time. The message
 	 * connection is checked by every waiting attempt, which happens at least once a
@@ -196,8 +196,8 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 		response.whenComplete((reply, ex) -> {
 			if (ex == null) {
 				this.suspects.remove(connection);
-				if (RedisErrors.isReadOnly(script, reply)) {
-					leaveReplica(call, connection);
+				if (RedisErrors.mayBeOldMaster(script, reply)) {
+					leaveOldMaster(call, connection);
 				}
 				call.response().accept(reply, null);
 			}
@@ -226,8 +226,8 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 		if (!(RedisErrors.unwrapped(ex) instanceof RedisCommandExecutionException)) {
 			refreshTopology();
 		}
-		if (LettuceFailure.isReadOnly(ex)) {
-			leaveReplica(call, connection);
+		if (LettuceFailure.mayBeOldMaster(ex)) {
+			leaveOldMaster(call, connection);
 		}
 		// After a pause of the JVM, timers fire before the responses are read. Closing a
 		// healthy connection would fail the commands that were sent since.
@@ -241,7 +241,8 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 		call.response().fail(LettuceFailure.of(call.script().action(), ex));
 	}
 
-	private void leaveReplica(ScriptCall call, C connection) {
+	private void leaveOldMaster(ScriptCall call, C connection) {
+		refreshTopology();
 		leave(way(call), connection);
 	}
 

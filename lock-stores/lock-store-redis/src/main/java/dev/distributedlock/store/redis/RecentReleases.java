@@ -45,7 +45,7 @@ final class RecentReleases implements StoreListener {
 	 * off, there are three signs of one:
 	 *
 	 * - The subscription to grants becomes active again. The first subscription does not count.
-	 * - A server rejects a command because it is a replica. The subscription may stay there.
+	 * - A server rejects a command as an old master would. The subscription may stay there.
 	 * - An attempt is denied by a grant that this instance has released. This sign needs
 	 *   neither a subscription nor a failed command, and concerns that lock only.
 	 *
@@ -160,10 +160,14 @@ final class RecentReleases implements StoreListener {
 		sendDue();
 	}
 
-	/** Records that a server has rejected a command because it is a replica. */
-	synchronized void metReplica() {
+	/** Records that a server has rejected a command as an old master would. */
+	synchronized void metOldMaster() {
 		this.epoch++;
 		this.allDue = true;
+		if (this.sending) {
+			// Otherwise each rejected resend would cause the next one at once.
+			this.retryAt = this.ticker.nanos() + RETRY_NANOS;
+		}
 	}
 
 	@Override

@@ -17,6 +17,7 @@ package dev.distributedlock.store.redis;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -80,6 +81,15 @@ final class RedisErrors {
 			Map.entry("NOSCRIPT", "a script was missing again after it was loaded, a failover may be in progress"),
 			Map.entry("MAXCLIENTS", "the server accepts no more connections"));
 
+	/**
+	 * The errors by which a server reports that it cannot serve as the master: it is a
+	 * replica, is loading the data of its successor, is cut off from its replicas or its
+	 * cluster, or has a fault that causes a failover. An unknown error is not among them,
+	 * because a proxy also returns one if only one of its shards is unavailable.
+	 */
+	private static final Set<String> OLD_MASTER = Set.of("READONLY", "MASTERDOWN", "MOVED", "LOADING", "NOREPLICAS",
+			"CLUSTERDOWN", "BUSY", "MISCONF");
+
 	private RedisErrors() {
 	}
 
@@ -133,20 +143,21 @@ final class RedisErrors {
 	}
 
 	/**
-	 * Returns whether an error says that the server is a replica.
+	 * Returns whether an error says that the server may have been replaced.
 	 * @param text the error message
 	 */
-	static boolean isReadOnly(String text) {
-		return "READONLY".equals(code(text));
+	static boolean mayBeOldMaster(String text) {
+		String code = code(text);
+		return code != null && OLD_MASTER.contains(code);
 	}
 
 	/**
-	 * Returns whether a reply says that the server is a replica, although the script did
-	 * not fail: in a batch, each lock has its own result.
+	 * Returns whether a reply says that the server may have been replaced, although the
+	 * script did not fail: in a batch, each lock has its own result.
 	 */
-	static boolean isReadOnly(LockScript script, @Nullable Object reply) {
+	static boolean mayBeOldMaster(LockScript script, @Nullable Object reply) {
 		return (script == LockScript.RENEW || script == LockScript.MANY) && reply instanceof List<?> responses
-				&& responses.stream().anyMatch((response) -> response instanceof String text && isReadOnly(text));
+				&& responses.stream().anyMatch((response) -> response instanceof String text && mayBeOldMaster(text));
 	}
 
 	/** Creates the exception for a command that a recovery has rejected or delayed. */

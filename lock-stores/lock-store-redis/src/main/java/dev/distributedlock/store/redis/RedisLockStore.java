@@ -230,7 +230,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 			if (command.waiting() && (denied || reply.isEmpty())) {
 				this.places.seen(command.owner(), place(command, channel));
 			}
-			noteReplica(failure);
+			noteOldMaster(failure);
 			next.accept(reply, failure);
 			if (denied && instance(command).equals(reply.get(2))) {
 				this.releases.deniedBy(command.key(), holder(reply, 2));
@@ -238,9 +238,9 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		};
 	}
 
-	private void noteReplica(@Nullable LockStoreException failure) {
-		if (failure != null && RedisErrors.isReadOnly(String.valueOf(failure.getMessage()))) {
-			this.releases.metReplica();
+	private void noteOldMaster(@Nullable LockStoreException failure) {
+		if (failure != null && RedisErrors.mayBeOldMaster(String.valueOf(failure.getMessage()))) {
+			this.releases.metOldMaster();
 		}
 	}
 
@@ -497,7 +497,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 			List<String> names = keys(this.key);
 			return new GatedCall<>(this.membership, /* grants= */ false, (response) -> RedisLockStore.this.batched
 				.send(new ScriptCall(LockScript.RELEASE, names, arguments, (reply, failure) -> {
-					noteReplica(failure);
+					noteOldMaster(failure);
 					response.accept(reply, failure);
 				})), reader, (claims, result, now) -> claims.ended(this.owner, this.token)).send();
 		}

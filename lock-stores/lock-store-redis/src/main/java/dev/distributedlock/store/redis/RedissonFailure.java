@@ -86,11 +86,12 @@ final class RedissonFailure {
 	}
 
 	/**
-	 * Returns whether a server rejected a write because it is a replica.
+	 * Returns whether the server that has rejected a command may have been replaced.
 	 * @param failure the failure, or {@code null} if there was none
 	 */
-	static boolean isReadOnly(@Nullable Throwable failure) {
-		return failure != null && "READONLY".equals(code(failure));
+	static boolean mayBeOldMaster(@Nullable Throwable failure) {
+		String code = (failure != null) ? code(failure) : null;
+		return code != null && RedisErrors.mayBeOldMaster(code);
 	}
 
 	/** Returns whether the server does not know a script. */

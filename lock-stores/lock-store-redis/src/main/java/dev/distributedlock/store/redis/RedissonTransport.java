@@ -167,8 +167,8 @@ final class RedissonTransport implements RedisTransport {
 
 	@SuppressWarnings("unchecked")
 	private void onResponse(ScriptCall call, Object value) {
-		if (RedisErrors.isReadOnly(call.script(), value)) {
-			leaveReplica(call);
+		if (RedisErrors.mayBeOldMaster(call.script(), value)) {
+			leaveOldMaster(call);
 		}
 		// Redisson does not wrap a single value in a list.
 		call.response()
@@ -176,14 +176,14 @@ final class RedissonTransport implements RedisTransport {
 	}
 
 	private void failed(ScriptCall call, Throwable ex) {
-		if (RedissonFailure.isReadOnly(ex)) {
-			leaveReplica(call);
+		if (RedissonFailure.mayBeOldMaster(ex)) {
+			leaveOldMaster(call);
 		}
 		call.response().fail(RedissonFailure.of(call.script().action(), ex));
 	}
 
-	private void leaveReplica(ScriptCall call) {
-		RedissonDemotedMaster.leave(this.client, call.keys().get(0));
+	private void leaveOldMaster(ScriptCall call) {
+		reconnect(call.keys().isEmpty() ? "" : call.keys().get(0));
 	}
 
 	@Override

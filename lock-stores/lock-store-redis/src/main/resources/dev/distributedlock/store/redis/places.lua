@@ -7,7 +7,8 @@
 -- A note is valid for three seconds, as long as the notes exist. Old notes are removed when another
 -- channel is added, and the note without a name records when that was last done. A note follows a
 -- write that needs no memory, so that no instance is considered silent because Redis is out of memory.
--- A replica must refuse a place: its owner would wait there while the master grants the lock.
+-- A server that refuses writes must fail the attempt: it may be an old master, and the owner would wait
+-- there while its successor grants the lock.
 local function isSilent(channel, since, now)
 	if now - since <= 3000000 then
 		return false
@@ -31,10 +32,8 @@ local function enlist(place, now, channel, trusted)
 	local added = redis.pcall('ZADD', queue, 'NX', now, place)
 	local kept = redis.pcall('PEXPIRE', queue, '10000')
 	if type(kept) == 'table' then
-		if string.find(kept['err'], 'READONLY', 1, true) then
-			error(kept['err'], 0)
-		end
 		redis.pcall('ZREM', queue, place)
+		error(kept['err'], 0)
 	elseif kept == 1 and trusted == '1' and (redis.pcall('PUBSUB', 'NUMSUB', channel)[2] or 0) > 0 then
 		-- A note from before the subscription would keep the place after the instance has died.
 		redis.pcall('HDEL', notes, channel)

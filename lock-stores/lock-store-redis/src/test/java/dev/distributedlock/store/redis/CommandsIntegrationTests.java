@@ -144,7 +144,8 @@ class CommandsIntegrationTests {
 			loading.send("EVAL", "for i = 1, 5000 do redis.call('SET', i, string.rep('x', 1024)) end", "0");
 			this.store.close();
 			this.client.shutdown(0, 2, TimeUnit.SECONDS);
-			this.client = Clients.connect(loading);
+			// The error replaces the connections, and a new one would wait for its PING.
+			this.client = Clients.connect(loading, (config) -> config.useSingleServer().setPingConnectionInterval(0));
 			this.store = new RedissonLockStore(this.client, "lock");
 			await(List.of(acquire(0)));
 			// Loading lasts until the test ends it, so that no attempt can miss it.

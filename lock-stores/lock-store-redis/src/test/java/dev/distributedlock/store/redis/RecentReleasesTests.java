@@ -93,10 +93,22 @@ class RecentReleasesTests {
 	@Test
 	void releasesAreResentAfterReachingAReplica() {
 		release(1);
-		this.releases.metReplica();
+		this.releases.metOldMaster();
 		assertThat(this.repeated).isEmpty();
 		release(2);
 		assertThat(this.repeated).containsExactly(2, 1);
+	}
+
+	@Test
+	void repetitionThatAnOldMasterRejectsIsNotSentAgainAtOnce() {
+		CompletableFuture<Boolean> rejected = new CompletableFuture<>();
+		this.response = rejected;
+		this.releases.metOldMaster();
+		release(1);
+		this.response = new CompletableFuture<>();
+		this.releases.metOldMaster();
+		rejected.completeExceptionally(LockStoreException.retryable("READONLY"));
+		assertThat(this.repeated).containsExactly(1);
 	}
 
 	@ParameterizedTest

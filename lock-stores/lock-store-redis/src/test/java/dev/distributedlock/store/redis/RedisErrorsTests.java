@@ -21,6 +21,7 @@ import dev.distributedlock.LockStoreException;
 import io.lettuce.core.RedisCommandExecutionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.redisson.RedissonShutdownException;
 import org.redisson.client.RedisException;
@@ -37,7 +38,7 @@ class RedisErrorsTests {
 	void masterThatIsDemotedWhileItWaitsForReplicasIsRetryable() {
 		RedisException failure = new RedisException("UNBLOCKED force unblock from blocking operation, "
 				+ "instance state changed (master -> replica?). channel: [id: 0x1] command: (WAIT), params: [1, 1000]");
-		assertThat(RedissonFailure.isReadOnly(failure)).isTrue();
+		assertThat(RedissonFailure.mayBeOldMaster(failure)).isTrue();
 		assertThat(RedissonFailure.of("acquire a lock", failure).isRetryable()).isTrue();
 	}
 
@@ -70,6 +71,17 @@ class RedisErrorsTests {
 		assertThat(ofBothClients(code + " planned by test"))
 			.allSatisfy((failure) -> assertThat(failure).hasMessageContainingAll(code, "Next step")
 				.matches((ex) -> !ex.isRetryable()));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "READONLY,true", "MASTERDOWN,true", "MOVED,true", "LOADING,true", "NOREPLICAS,true",
+			"CLUSTERDOWN,true", "BUSY,true", "MISCONF,true", "OOM,false", "WRONGTYPE,false", "TRYAGAIN,false",
+			"RECOVERING,false", "ERR,false" })
+	void serverIsLeftOnlyIfItCannotServeAsTheMaster(String code, boolean left) {
+		String text = code + " planned by test";
+		assertThat(RedissonFailure.mayBeOldMaster(new RedisException(text))).isEqualTo(left);
+		assertThat(LettuceFailure.mayBeOldMaster(new RedisCommandExecutionException(text))).isEqualTo(left);
+		assertThat(RedisErrors.mayBeOldMaster(LockScript.RENEW, List.of(1L, text))).isEqualTo(left);
 	}
 
 	/** Redisson reports this for connections to a replaced master. */
