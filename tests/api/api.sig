@@ -622,12 +622,14 @@ public final class dev.distributedlock.reactive.ReactiveLockContext {
 }
 
 public final class dev.distributedlock.store.AcquireCommand extends java.lang.Record {
+  public boolean renewed();
   public boolean waiting();
   public dev.distributedlock.LockKey key();
   public dev.distributedlock.store.AcquireCommand(dev.distributedlock.LockKey, java.lang.String, java.lang.String, java.time.Duration, boolean);
   public dev.distributedlock.store.AcquireCommand(dev.distributedlock.LockKey, java.lang.String, java.lang.String, java.time.Duration, boolean, int, int);
   public dev.distributedlock.store.AcquireCommand(dev.distributedlock.LockKey, java.lang.String, java.lang.String, java.time.Duration, boolean, int, int, long);
   public dev.distributedlock.store.AcquireCommand(dev.distributedlock.LockKey, java.lang.String, java.lang.String, java.time.Duration, boolean, int, int, long, java.lang.String);
+  public dev.distributedlock.store.AcquireCommand(dev.distributedlock.LockKey, java.lang.String, java.lang.String, java.time.Duration, boolean, int, int, long, java.lang.String, boolean);
   public final boolean equals(java.lang.Object);
   public final int hashCode();
   public final java.lang.String toString();

@@ -161,7 +161,12 @@ final class Bid implements AdmissionControl.Turn {
 	 */
 	boolean suits(Waiter waiter) {
 		return waiter == this.creator || (this.command.waiting() && !waiter.call.triesOnce() && !waiter.tentative
-				&& this.command.lease().equals(waiter.call.firstLease()));
+				&& this.command.lease().equals(waiter.call.firstLease()) && announcesRenewalsOf(waiter.call));
+	}
+
+	/** A store may not protect renewals that it does not expect. */
+	boolean announcesRenewalsOf(ResolvedRequest call) {
+		return this.command.renewed() || !call.outlastsLease();
 	}
 
 	boolean isAttemptOf(Waiter waiter) {

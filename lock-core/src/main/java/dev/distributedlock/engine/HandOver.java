@@ -39,7 +39,7 @@ record HandOver(int maxPasses, Duration maxTime, boolean asynchronous) {
 		// With a longer lease, others would wait too long if the next holder dies.
 		long lease = next.firstLease().toNanos();
 		return goesOn(grant, now) && grant.lease == lease && grant.maxLease() == lease && grant.covers(lease, now)
-				&& grant.validUntil - now >= next.holdAtLeast().toNanos();
+				&& grant.validUntil - now >= next.holdAtLeast().toNanos() && grant.bid.announcesRenewalsOf(next);
 	}
 
 	private boolean goesOn(Grant grant, long now) {

@@ -72,7 +72,7 @@ final class Policy {
 				&& !(this.standbysPoll && Standby.isStandby(call.request()));
 		return new AcquireCommand(call.key(), owner, this.instance, call.firstLease(), waits,
 				(call.triesOnce() || call.bypassesLocalQueue()) ? 1 : this.handOver.tokens(),
-				call.request().maxHolders(), /* tokenFloor= */ 0, call.request().name());
+				call.request().maxHolders(), /* tokenFloor= */ 0, call.request().name(), call.outlastsLease());
 	}
 
 }

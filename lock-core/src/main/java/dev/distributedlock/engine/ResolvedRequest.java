@@ -63,6 +63,11 @@ record ResolvedRequest(LockRequest request, Duration waitTime, Duration leaseTim
 		return (this.holdAtLeast.compareTo(this.leaseTime) > 0) ? this.holdAtLeast : this.leaseTime;
 	}
 
+	/** Returns whether renewals may keep the lock for longer than one lease. */
+	boolean outlastsLease() {
+		return this.renewed && (this.maxHold.isZero() || this.maxHold.compareTo(this.leaseTime) > 0);
+	}
+
 	LockKey key() {
 		return this.request.key();
 	}

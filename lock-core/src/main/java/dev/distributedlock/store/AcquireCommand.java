@@ -40,9 +40,11 @@ import dev.distributedlock.LockKey;
  * other values require a store with {@link StoreFeature#TOKEN_FLOOR}
  * @param name the name of the lock, for display, or empty. Unlike any part of the key, it
  * contains no personal data. Attempts for the same key may have different names
+ * @param renewed whether the owner intends to renew the lease. It is only a hint: the
+ * store must accept a renewal in either case
  */
 public record AcquireCommand(LockKey key, String owner, String instance, Duration lease, boolean waiting, int tokens,
-		int maxHolders, long tokenFloor, String name) {
+		int maxHolders, long tokenFloor, String name, boolean renewed) {
 
 	public AcquireCommand {
 		Objects.requireNonNull(key, "'key' must not be null");
@@ -56,6 +58,24 @@ public record AcquireCommand(LockKey key, String owner, String instance, Duratio
 		if (maxHolders < 1) {
 			throw new IllegalArgumentException("'maxHolders' must be at least 1 but was " + maxHolders);
 		}
+	}
+
+	/**
+	 * Creates an attempt for a lease that is renewed.
+	 * @param key the lock
+	 * @param owner the id of the acquiring owner
+	 * @param instance the name of the acquiring instance
+	 * @param lease how long the store keeps the lock unless it is renewed
+	 * @param waiting whether the owner keeps waiting after a denial
+	 * @param tokens the maximum number of tokens for the grant
+	 * @param maxHolders how many may hold the lock at the same time
+	 * @param tokenFloor the minimum value of the first token, 0 for none
+	 * @param name the name of the lock, or empty
+	 */
+	public AcquireCommand(LockKey key, String owner, String instance, Duration lease, boolean waiting, int tokens,
+			int maxHolders, long tokenFloor, String name) {
+		this(key, owner, instance, lease, waiting, tokens, maxHolders, tokenFloor, name,
+				/* renewed= */ true);
 	}
 
 	/**

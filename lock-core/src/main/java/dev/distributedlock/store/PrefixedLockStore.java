@@ -65,7 +65,8 @@ public final class PrefixedLockStore extends DelegatingLockStore {
 
 	private AcquireCommand stored(AcquireCommand command) {
 		return new AcquireCommand(stored(command.key()), command.owner(), command.instance(), command.lease(),
-				command.waiting(), command.tokens(), command.maxHolders(), command.tokenFloor(), command.name());
+				command.waiting(), command.tokens(), command.maxHolders(), command.tokenFloor(), command.name(),
+				command.renewed());
 	}
 
 	@Override

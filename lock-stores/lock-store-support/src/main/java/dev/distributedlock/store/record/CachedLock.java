@@ -105,6 +105,7 @@ final class CachedLock {
 	/** Sends a command that includes an attempt. */
 	<T> CompletionStage<Decided<T>> send(RecordCommand<T> command, AcquireCommand attempt) {
 		this.writer.name = attempt.name();
+		command.fixed = !attempt.renewed();
 		if (attempt.waiting() && attempt.maxHolders() == 1) {
 			this.writer.tickets.waits(RecordWaiter.of(attempt, this.address, this.calls.now().micros()));
 		}
@@ -114,12 +115,14 @@ final class CachedLock {
 	/** Sends the release of an owner, which may be a holder or a waiter. */
 	CompletionStage<Boolean> release(RecordCommand<Boolean> command, String owner) {
 		this.writer.tickets.leaves(owner);
+		this.writer.fixedLeases.onRelease(owner);
 		return send(command).thenApply(Decided::result).whenComplete((released, failure) -> leave(owner));
 	}
 
 	/** Returns the result of an attempt, and watches for the grant after a denial. */
 	AcquireResult respond(AcquireCommand attempt, Decided<RecordDecision> decided) {
 		AcquireResult result = RecordTokens.resolve(decided.result().result(), decided.snapshot()::resolve);
+		this.writer.fixedLeases.onResult(attempt, result);
 		if (result instanceof Denied denied) {
 			this.deniedToken = denied.lastToken();
 		}

@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.store.state.LockRecord;
@@ -99,6 +100,13 @@ final class OwnGroups {
 
 	boolean isEmpty() {
 		return this.groups.isEmpty();
+	}
+
+	/** Returns the owners for which a stored holder stands. */
+	Stream<String> members(String holder) {
+		Group group = this.groups.get(holder);
+		return (group != null && !group.holders.isEmpty()) ? group.holders.stream().map(RecordHolder::owner)
+				: Stream.of(holder);
 	}
 
 	/** Forgets the groups that a confirmed write has replaced. */

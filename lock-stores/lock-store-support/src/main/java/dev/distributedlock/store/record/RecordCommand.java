@@ -45,6 +45,9 @@ final class RecordCommand<T> {
 	/** When its {@link RecordWriter} received it, in microseconds. */
 	long arrivedAt;
 
+	/** Whether that lease will not be renewed. */
+	boolean fixed;
+
 	private final BiFunction<LockRecord, RecordTime, T> decision;
 
 	private final CompletableFuture<Decided<T>> response = new CompletableFuture<>();

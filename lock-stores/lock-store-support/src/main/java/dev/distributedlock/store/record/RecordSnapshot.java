@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import dev.distributedlock.LockStoreException;
@@ -81,6 +82,12 @@ final class RecordSnapshot {
 
 	/** The stamp suffix for a lease that only serves a minimum hold time. */
 	private static final String UNUSED = "/unused";
+
+	/**
+	 * The stamp suffix for a lease that will not be renewed. It is only a hint: a reader
+	 * that does not know it keeps it as a part of the random number.
+	 */
+	private static final String FIXED = "/fixed";
 
 	private static final String FORMAT = "lock/1";
 
@@ -243,7 +250,7 @@ final class RecordSnapshot {
 			long observed = now - stamp.seenAt();
 			// Instances agree on a window if they have seen the stamp at once, or else if
 			// their wall clocks agree.
-			if (!holder.address().equals(ownAddress) && !stamp.text().endsWith(UNUSED)
+			if (!holder.address().equals(ownAddress) && stamp.expectsRenewal()
 					&& (windows.contain(observed, lease) || windows.contain(observed + stamp.age(), lease))) {
 				return true;
 			}
@@ -370,9 +377,10 @@ final class RecordSnapshot {
 	 * Returns what to store after decisions on a copy of this lock.
 	 * @param openRoom whether the waiting room is open afterwards
 	 * @param confirmed the owners whose leases the write sets, and by which command
+	 * @param fixed whether a holder will not renew its lease
 	 */
-	String write(LockRecord lock, boolean openRoom, Map<String, RecordCommand<?>> confirmed, Now now,
-			ClockSkewDetector skewDetector) {
+	String write(LockRecord lock, boolean openRoom, Map<String, RecordCommand<?>> confirmed, Predicate<String> fixed,
+			Now now, ClockSkewDetector skewDetector) {
 		Stamp fresh = new Stamp(skewDetector.stamp(now.wall() - delay(confirmed.values(), now)), now.micros(),
 				now.micros(), 0, 0);
 		Set<Record> unchanged = new HashSet<>(this.holders);
@@ -382,9 +390,15 @@ final class RecordSnapshot {
 			.add(FORMAT + ' ' + lock.lastToken() + (openRoom ? ' ' + OPEN_ROOM : ""));
 		for (RecordHolder holder : lock.holders()) {
 			RecordCommand<?> command = confirmed.get(holder.owner());
-			Stamp stamp = (command == null && unchanged.contains(holder)) ? stamp(holder.owner()) : fresh;
-			String stampText = (command != null && command.kind == Kind.SHORTENING)
-					? skewDetector.stamp(now.wall()) + UNUSED : stamp.text();
+			boolean kept = command == null && unchanged.contains(holder);
+			Stamp stamp = kept ? stamp(holder.owner()) : fresh;
+			String stampText = stamp.text();
+			if (command != null && command.kind == Kind.SHORTENING) {
+				stampText = skewDetector.stamp(now.wall()) + UNUSED;
+			}
+			else if (!kept && fixed.test(holder.owner())) {
+				stampText += FIXED;
+			}
 			text.add(line("holder", StoredNames.escape(holder.owner()), stampText,
 					StoredNames.escape(holder.instance()), holder.address(), holder.maxHolders(), holder.first(),
 					holder.last(), stamp.at() - holder.since(), holder.until() - stamp.at()) + count(holder.count()));
@@ -443,6 +457,11 @@ final class RecordSnapshot {
 	 * @param version the version of the record at that time
 	 */
 	private record Stamp(String text, long at, long seenAt, long age, long version) {
+
+		boolean expectsRenewal() {
+			return !this.text.endsWith(UNUSED) && !this.text.endsWith(FIXED);
+		}
+
 	}
 
 }

@@ -106,8 +106,8 @@ final class RecordTokens {
 	/** Returns an attempt that asks for no more tokens than one version has. */
 	AcquireCommand fit(AcquireCommand attempt) {
 		return this.largeVersions ? new AcquireCommand(attempt.key(), attempt.owner(), attempt.instance(),
-				attempt.lease(), attempt.waiting(), 1, attempt.maxHolders(), attempt.tokenFloor(), attempt.name())
-				: attempt;
+				attempt.lease(), attempt.waiting(), 1, attempt.maxHolders(), attempt.tokenFloor(), attempt.name(),
+				attempt.renewed()) : attempt;
 	}
 
 	/** Returns the minimum token of a grant that replaces what is stored. */

@@ -76,6 +76,8 @@ final class RecordWriter {
 
 	final Tickets tickets;
 
+	final FixedLeases fixedLeases = new FixedLeases();
+
 	private final List<RecordCommand<?>> arrived = new ArrayList<>();
 
 	final WriteBackoff backoff;
@@ -149,8 +151,14 @@ final class RecordWriter {
 			return null;
 		}
 		LockRecord free = new LockRecord(List.of(), List.of(), this.seen.lock().lastToken());
-		return new Swap(this.key, this.seen.stored(), this.tokens.allowRemoval(this.seen.stored(), free) ? null
-				: this.seen.write(free, /* openRoom= */ false, Map.of(), now, this.calls.skewDetector()));
+		return new Swap(this.key, this.seen.stored(),
+				this.tokens.allowRemoval(this.seen.stored(), free) ? null : this.seen.write(free,
+						/* openRoom= */ false, Map.of(), this::isFixed, now, this.calls.skewDetector()));
+	}
+
+	/** Returns whether a holder, or each member of a group, has a fixed lease. */
+	private boolean isFixed(String holder) {
+		return this.groups.members(holder).allMatch(this.fixedLeases::contains);
 	}
 
 	/** Returns the lock in a value that was read, listed or reported outside a round. */
@@ -196,6 +204,7 @@ final class RecordWriter {
 	/** Sends a command, after the request that is in flight for this lock. */
 	void send(RecordCommand<?> command) {
 		command.arrivedAt = TimeUnit.NANOSECONDS.toMicros(this.calls.timeline().nanos());
+		this.fixedLeases.onArrival(command);
 		this.arrived.add(command);
 		if (this.round == null) {
 			new Round().begin();
@@ -272,11 +281,13 @@ final class RecordWriter {
 			}
 			Division division = RecordWriter.this.tickets.divide(lock, seen);
 			this.change = division.change();
+			RecordWriter.this.fixedLeases.onWrite(lock, confirmed);
 			String next = null;
 			if (!removes) {
 				LockRecord stored = RecordWriter.this.groups.collapse(division.stored(), confirmed.keySet(),
 						(owner) -> seen.isUnused(owner, confirmed.get(owner)), now.micros());
-				next = seen.write(stored, division.open(), confirmed, now, RecordWriter.this.calls.skewDetector());
+				next = seen.write(stored, division.open(), confirmed, RecordWriter.this::isFixed, now,
+						RecordWriter.this.calls.skewDetector());
 			}
 			return new Swap(RecordWriter.this.key, seen.stored(), next, RecordWriter.this.name);
 		}

@@ -28,8 +28,8 @@ final class RenewalWindows {
 	 * after a third of its length, so one that is half over is overdue.
 	 *
 	 * The holder keeps repeating its write, and the others stop writing together. They resume
-	 * as soon as they read a new stamp. The holder may also be dead, or have a fixed lease, so a
-	 * window is short. There are three, so that a short fault does not cost the lock.
+	 * as soon as they read a new stamp. The holder may also be dead, so a window is short. There
+	 * are three, so that a short fault does not cost the lock. FixedLeases have none.
 	 */
 
 	/** The sixths of a lease after which a window begins. */

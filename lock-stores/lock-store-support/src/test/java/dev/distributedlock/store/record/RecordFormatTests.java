@@ -64,7 +64,8 @@ class RecordFormatTests {
 	@Test
 	void sampleIsWrittenInTheSameWay() {
 		assertThat(RecordSnapshot.NONE.write(new LockRecord(HOLDERS, WAITERS, 7172), true,
-				Map.of("r2", new RecordCommand<>(Kind.SHORTENING, "r2", (lock, time) -> true)), NOW, this.skewDetector))
+				Map.of("r2", new RecordCommand<>(Kind.SHORTENING, "r2", (lock, time) -> true)), (holder) -> false, NOW,
+				this.skewDetector))
 			.as(FORMAT_IS_FIXED)
 			.isEqualTo(SAMPLE);
 	}
@@ -77,6 +78,21 @@ class RecordFormatTests {
 			.containsExactly(HOLDERS, WAITERS, 7172L);
 		assertThat(read.hasOpenRoom()).isTrue();
 		assertThat(read(SAMPLE.replaceFirst("holder r%2f1.*\n", "")).isOnlyKept(NOW)).isTrue();
+	}
+
+	@Test
+	void sampleOfAFixedLeaseIsWrittenInTheSameWayAndRead() {
+		String sample = "lock/1 7172\nholder r2 1700000000000000/00000001100000002/fixed pod b2 5 7172 7172 100 9000000";
+		LockRecord lock = new LockRecord(HOLDERS.subList(1, 2), List.of(), 7172);
+		assertThat(RecordSnapshot.NONE.write(lock, false, Map.of(), (holder) -> true, NOW, this.skewDetector))
+			.as(FORMAT_IS_FIXED)
+			.isEqualTo(sample);
+		RecordSnapshot read = read(sample);
+		assertThat(read.lock().holders()).as(FORMAT_IS_FIXED).containsExactly(HOLDERS.get(1));
+		assertThat(read.isOnlyKept(NOW)).isFalse();
+		assertThat(read.write(read.lock(), false, Map.of(), (holder) -> false, NOW, this.skewDetector))
+			.as("the write of another instance")
+			.isEqualTo(sample);
 	}
 
 	@Test

@@ -96,6 +96,19 @@ class RecordLockStoreTests {
 	}
 
 	@Test
+	void fixedLeaseCanBeExtendedAndThenExpectsFurtherRenewals() {
+		this.world.await(this.one.acquire(new AcquireCommand(KEY, "fixed", "shop 1", LEASE, false, 1, 1, 0, "",
+				/* renewed= */ false)));
+		assertThat(this.world.values.values().toString()).contains("/fixed ");
+		this.world.advance(Duration.ofSeconds(7));
+		assertThat(attempt(this.other, "rival", LEASE)).isInstanceOf(Denied.class);
+		assertThat(this.world.await(this.one.renew(KEY, "fixed", LockStore.ANY_GRANT, LEASE))).isTrue();
+		assertThat(this.world.values.values().toString()).doesNotContain("/fixed ");
+		this.world.advance(Duration.ofSeconds(7));
+		assertThat(attempt(this.other, "rival", LEASE)).isInstanceOf(Denied.class);
+	}
+
+	@Test
 	void tokenAfterARestoreFollowsTheVersionOfItsOwnWrite() {
 		attempt(this.one, "first", LEASE);
 		Map<String, RecordStore.Stored> backup = Map.copyOf(this.world.values);

@@ -30,6 +30,7 @@ import dev.distributedlock.engine.Workload;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -145,6 +146,59 @@ class DistantHolderTests {
 		assertThat(this.waits).hasSizeGreaterThan(500).allMatch((wait) -> wait < 200);
 	}
 
+	/** Many holders of an instance are stored as a group. */
+	@ParameterizedTest
+	@CsvSource({ "1,0", "10,0", "10,100", "40,100" })
+	void holdersWithFixedLeasesDelayNobody(int holders, int permits) {
+		LockRequest request = (permits > 0) ? WRITE.permits(permits) : READ;
+		SimulatedNode node = this.near.remove(0);
+		IntStream.range(0, holders).forEach((i) -> hold(node, request.renew(false)));
+		assertNobodyIsDelayed(request);
+	}
+
+	@Test
+	void holderWhoseLeaseCoversItsMaximumHoldTimeDelaysNobody() {
+		hold(this.near.remove(0), READ.maxHold(Duration.ofSeconds(10)));
+		assertNobodyIsDelayed(READ);
+	}
+
+	@Test
+	void holderThatHasWaitedForAFixedLeaseDelaysNobody() {
+		LockLease writer = hold(this.near.get(1), WRITE);
+		CompletableFuture<LockLease> reader = this.near.remove(0).acquire(READ.renew(false));
+		pass(300);
+		writer.closeAsync();
+		pass(300);
+		assertThat(reader).isCompleted();
+		assertNobodyIsDelayed(READ);
+	}
+
+	@Test
+	void readerKeepsItsLockInAGroupWithFixedLeases() {
+		LockLease reader = hold(this.far, READ);
+		IntStream.range(0, 10).forEach((i) -> hold(this.far, READ.renew(false)));
+		keepBusy(READ);
+		pass(25_000);
+		assertThat(reader.isValid()).isTrue();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void writerKeepsItsLockAfterACallerWithAFixedLease(boolean handOver) {
+		// Otherwise, the first caller gives up and leaves its place in the queue.
+		LockLease first = handOver ? hold(this.far, WRITE.renew(false)) : hold(this.near.get(0), WRITE);
+		if (!handOver) {
+			var ignored = this.far.acquire(WRITE.renew(false).waitTime(Duration.ofMillis(500)));
+		}
+		CompletableFuture<LockLease> writer = this.far.acquire(WRITE);
+		pass(handOver ? 0 : 1_500);
+		first.closeAsync();
+		pass(1_500);
+		keepBusy(READ.waitTime(Duration.ofMillis(20)));
+		pass(25_000);
+		assertThat(writer).isCompletedWithValueMatching(LockLease::isValid);
+	}
+
 	@Test
 	void deadHolderDelaysOthersByAQuarterOfTheCommandTimeout() {
 		hold(this.far, READ);
@@ -161,6 +215,12 @@ class DistantHolderTests {
 		keepBusy(this.near.get(0), READ.leaseTime(Duration.ofMillis(300)).renew(false));
 		pass(12_000);
 		assertThat(this.leases).isNotEmpty().allMatch((left) -> left.toMillis() >= 250);
+	}
+
+	private void assertNobodyIsDelayed(LockRequest request) {
+		keepBusy(request);
+		pass(12_000);
+		assertThat(this.waits).hasSizeGreaterThan(500).allMatch((wait) -> wait < 300);
 	}
 
 	private LockLease hold(SimulatedNode node, LockRequest request) {
