@@ -200,11 +200,16 @@ final class ConsulRecords implements RecordStore, WaitingRoom {
 				.collect(Collectors.toMap((pair) -> key(pair.getKey()), Map.Entry::getValue, (one, other) -> one)));
 	}
 
-	/** {@inheritDoc} Requires a majority and write permission. */
+	/**
+	 * {@inheritDoc} Requires a majority and write permission, and that a missing key is
+	 * recognized behind a proxy.
+	 */
 	@Override
 	public CompletionStage<Map<String, Object>> probe() {
 		// Cannot collide with a lock, because lock keys never contain a period.
-		return this.calls.send(TRANSACTION, Operations.transaction(List.of(Operations.delete(this.prefix + ".probe"))))
+		String name = this.prefix + ".probe";
+		return this.calls.send(TRANSACTION, Operations.transaction(List.of(Operations.delete(name))))
+			.thenCompose((deleted) -> this.calls.send(KEYS + name, null))
 			.thenApply((response) -> Map.of());
 	}
 

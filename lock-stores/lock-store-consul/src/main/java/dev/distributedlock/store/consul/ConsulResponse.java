@@ -47,6 +47,11 @@ record ConsulResponse(int status, String body, long index) {
 	static ConsulResponse of(HttpResponse<String> response) {
 		ConsulResponse reply = new ConsulResponse(response.statusCode(), response.body(),
 				response.headers().firstValueAsLong("X-Consul-Index").orElse(0));
+		if (!reply.mayBeFromConsul()) {
+			// Without the body, which may quote the key or the token.
+			throw LockStoreException.retryable("The response with the status " + reply.status
+					+ " did not come from Consul, or a proxy has removed its header X-Consul-Index");
+		}
 		boolean denied = reply.status == 403 || reply.problem().startsWith("Permission denied");
 		if (reply.isDone() || (!denied && (reply.status == 404 || reply.status == 409))) {
 			return reply;
@@ -55,6 +60,15 @@ record ConsulResponse(int status, String body, long index) {
 				"Consul responded with " + reply.status + " (" + reply.reason() + ')'
 						+ (denied ? ": check the ACL token and its rules" : ""),
 				null, /* retryable= */ !denied && reply.status >= 429);
+	}
+
+	/**
+	 * The page of a proxy must count neither as a missing key nor as a write. Consul
+	 * sends an index with each read, even of a missing key, and results with each
+	 * transaction.
+	 */
+	private boolean mayBeFromConsul() {
+		return this.index != 0 || (isDone() ? this.body.contains("\"Results\"") : this.status != 404);
 	}
 
 	/**

@@ -59,7 +59,8 @@ class ConsulCallsTests {
 	@BeforeEach
 	void open() {
 		given(this.response.statusCode()).willReturn(200);
-		given(this.response.headers()).willReturn(HttpHeaders.of(Map.of(), (name, value) -> true));
+		given(this.response.headers())
+			.willReturn(HttpHeaders.of(Map.of("X-Consul-Index", List.of("1")), (name, value) -> true));
 		HttpClient client = mock();
 		given(client.sendAsync(any(), any())).willAnswer((call) -> {
 			if (this.broken) {
