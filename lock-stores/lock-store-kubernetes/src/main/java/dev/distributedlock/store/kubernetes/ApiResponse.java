@@ -15,6 +15,8 @@
  */
 package dev.distributedlock.store.kubernetes;
 
+import java.util.Set;
+
 import dev.distributedlock.LockStoreException;
 
 /**
@@ -36,11 +38,22 @@ record ApiResponse(int status, Json json, boolean authorizedBefore) {
 
 	static final int TOO_MANY_REQUESTS = 429;
 
+	/**
+	 * A gateway or an API server that cannot route a request also responds with a Status
+	 * of 404, which names another resource or none.
+	 */
+	private static final Set<String> OWN_RESOURCES = Set.of("leases", "namespaces");
+
 	private static final int MAX_MESSAGE = 400;
 
 	/** Returns whether the status comes from Kubernetes, and not from a proxy. */
 	boolean is(int expected) {
-		return this.status == expected && this.json.text("kind").equals("Status");
+		return this.status == expected && isStatusObject()
+				&& (expected != NOT_FOUND || OWN_RESOURCES.contains(this.json.text("details", "kind")));
+	}
+
+	private boolean isStatusObject() {
+		return this.json.text("kind").equals("Status");
 	}
 
 	boolean isSuccess() {
@@ -62,7 +75,7 @@ record ApiResponse(int status, Json json, boolean authorizedBefore) {
 	}
 
 	private String message() {
-		if (!is(this.status)) {
+		if (!isStatusObject()) {
 			// The error page of a proxy may quote the request with its token.
 			return " and a body that is not a Kubernetes object";
 		}

@@ -32,14 +32,25 @@ class ApiResponseTests {
 		.parse("{\"kind\":\"Status\",\"message\":\"leases lock-0123456789abcdef0123456789abcdef is forbidden\"}");
 
 	@ParameterizedTest
-	@CsvSource({ "401,false,false", "401,true,true", "403,false,false", "403,true,true", "404,true,false",
-			"422,true,false", "500,false,true", "504,false,true" })
+	@CsvSource({ "401,false,false", "401,true,true", "403,false,false", "403,true,true", "404,false,false",
+			"404,true,true", "422,true,false", "500,false,true", "504,false,true" })
 	void failureIsRetryableIfWaitingMayHelp(int status, boolean authorizedBefore, boolean retryable) {
 		assertThatExceptionOfType(LockStoreException.class)
 			.isThrownBy(new ApiResponse(status, STATUS, authorizedBefore)::body)
 			.withMessageContainingAll(String.valueOf(status), "is forbidden")
 			.withMessageNotContaining("0123456789")
 			.satisfies((ex) -> assertThat(ex.isRetryable()).isEqualTo(retryable));
+	}
+
+	/** A gateway that routes to several clusters reports a missing one as a Status. */
+	@ParameterizedTest
+	@CsvSource({ "leases,true", "namespaces,true", "clusters,false", "'',false" })
+	void onlyAStatusThatNamesTheLeaseOrItsNamespaceMeansThatItIsMissing(String resource, boolean missing) {
+		ApiResponse response = new ApiResponse(404,
+				Json.parse("{\"kind\":\"Status\",\"details\":{\"kind\":\"" + resource + "\"}}"), true);
+		assertThat(response.is(ApiResponse.NOT_FOUND)).isEqualTo(missing);
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(response::body)
+			.satisfies((ex) -> assertThat(ex.isRetryable()).isEqualTo(!missing));
 	}
 
 	@Test
