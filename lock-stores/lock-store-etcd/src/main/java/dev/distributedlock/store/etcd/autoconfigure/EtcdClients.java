@@ -51,6 +51,10 @@ final class EtcdClients {
 	}
 
 	static Client make(EtcdLockStoreProperties properties, @Nullable SslBundle bundle) {
+		return builder(properties, bundle).build();
+	}
+
+	static ClientBuilder builder(EtcdLockStoreProperties properties, @Nullable SslBundle bundle) {
 		List<String> endpoints = properties.endpoints();
 		if (endpoints.isEmpty()) {
 			throw new InvalidConfigurationPropertyValueException("distributed-lock.etcd.endpoints", endpoints,
@@ -69,6 +73,9 @@ final class EtcdClients {
 				// is detected only after 40 seconds.
 				.keepaliveTime(KEEP_ALIVE)
 				.keepaliveTimeout(properties.connectTimeout())
+				// etcd disconnects a client that pings without a call in progress, and
+				// gRPC then doubles the interval.
+				.keepaliveWithoutCalls(false)
 				// Makes a partitioned member reject commands, so that the client tries
 				// another one.
 				.header("hasleader", "true")
@@ -89,7 +96,7 @@ final class EtcdClients {
 		if (bundle != null || https) {
 			secure(builder, bundle);
 		}
-		return builder.build();
+		return builder;
 	}
 
 	private static void secure(ClientBuilder builder, @Nullable SslBundle bundle) {
