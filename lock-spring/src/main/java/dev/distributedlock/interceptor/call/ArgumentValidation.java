@@ -43,9 +43,9 @@ public final class ArgumentValidation implements BeanPostProcessor {
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		for (Advised proxy : NestedProxies.of(bean)) {
+		for (Advised proxy : NestedProxies.locking(bean)) {
 			// An inner proxy may be that of another bean.
-			if (!proxy.isFrozen() && NestedProxies.lockAdvisor(proxy).isPresent()
+			if (!proxy.isFrozen()
 					&& Arrays.stream(proxy.getAdvisors()).noneMatch((it) -> it.getAdvice() instanceof ArgumentCheck)) {
 				addCheck(proxy);
 			}

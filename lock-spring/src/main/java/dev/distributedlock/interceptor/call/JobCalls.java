@@ -19,7 +19,6 @@ import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -65,27 +64,33 @@ public final class JobCalls implements BeanPostProcessor {
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		for (Advised proxy : NestedProxies.of(bean)) {
-			NestedProxies.lockAdvisor(proxy)
-				.filter((locks) -> hasNewJobs(proxy))
-				.ifPresent((locks) -> addJobs(proxy, locks));
+		List<Advised> proxies = NestedProxies.locking(bean);
+		for (Advised proxy : proxies) {
+			List<LockedMethod> jobs = jobsOf(proxy);
+			if (jobs.isEmpty()) {
+				continue;
+			}
+			if (proxies.size() > 1) {
+				throw site(jobs.get(0)).invalid(
+						"is behind two proxies with the lock advice, so each run would be skipped for its own claim",
+						"Remove the second proxy creator, or its 'frozen' property.");
+			}
+			// An inner proxy may be that of another bean.
+			if (Arrays.stream(proxy.getAdvisors()).noneMatch(CallerAdvisor.class::isInstance)) {
+				addJobs(proxy, jobs, NestedProxies.lockAdvisor(proxy).orElseThrow());
+			}
 		}
 		return bean;
 	}
 
-	/** An inner proxy may be that of another bean. */
-	private boolean hasNewJobs(Advised proxy) {
+	private List<LockedMethod> jobsOf(Advised proxy) {
 		Class<?> type = proxy.getTargetClass();
-		return type != null && this.operations.of(type).values().stream().anyMatch(LockedMethod::job)
-				&& Arrays.stream(proxy.getAdvisors()).noneMatch(CallerAdvisor.class::isInstance);
+		return (type != null) ? this.operations.of(type).values().stream().filter(LockedMethod::job).toList()
+				: List.of();
 	}
 
-	private void addJobs(Advised advised, DistributedLockAdvisor locks) {
-		this.operations.of(Objects.requireNonNull(advised.getTargetClass()))
-			.values()
-			.stream()
-			.filter(LockedMethod::job)
-			.forEach((operation) -> register(locks.jobs(), this.operations, operation).beanCreated());
+	private void addJobs(Advised advised, List<LockedMethod> jobs, DistributedLockAdvisor locks) {
+		jobs.forEach((operation) -> register(locks.jobs(), this.operations, operation).beanCreated());
 		if (!advised.isFrozen()) {
 			advised.addAdvisor(0,
 					new CallerAdvisor(this.operations, (invocation) -> noteCaller(locks.jobs(), invocation)));

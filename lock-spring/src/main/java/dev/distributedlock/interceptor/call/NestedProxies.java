@@ -58,24 +58,26 @@ public final class NestedProxies implements SmartInstantiationAwareBeanPostProce
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		List<Advised> proxies = of(bean);
-		for (int i = 1; i < proxies.size(); i++) {
-			Advised outer = proxies.get(i - 1);
-			Advised inner = proxies.get(i);
-			if (lockAdvisor(outer).isPresent() && !outer.isFrozen() && !inner.isFrozen()) {
-				lockAdvisor(inner).ifPresent((locks) -> move(outer, inner, locks));
+		List<Advised> locking = locking(bean);
+		for (int i = 1; i < locking.size(); i++) {
+			if (!locking.get(i - 1).isFrozen()) {
+				move(locking.get(i - 1), locking.get(i));
 			}
 		}
 		return bean;
 	}
 
-	private static void move(Advised outer, Advised inner, DistributedLockAdvisor locks) {
+	private static void move(Advised outer, Advised inner) {
 		Class<?> type = inner.getTargetClass();
+		DistributedLockAdvisor locks = lockAdvisor(inner).orElseThrow();
 		Predicate<Method> locked = (method) -> type != null && locks.matches(method, type);
+		// Advice that only the outer proxy has, such as an access check, must not move
+		// behind that of a proxy between the two.
+		boolean adds = !inner.isFrozen() && AopProxyUtils.getSingletonTarget(outer) == inner;
 		int position = 0;
 		for (Advisor advisor : outer.getAdvisors()) {
-			if (advisor instanceof PointcutAdvisor movable) {
-				int twin = inner.indexOf(advisor);
+			int twin = inner.indexOf(advisor);
+			if (advisor instanceof PointcutAdvisor movable && (twin >= 0 || adds)) {
 				if (twin < 0) {
 					inner.addAdvisor(position, new Restricted(movable, locked));
 				}
@@ -96,11 +98,13 @@ public final class NestedProxies implements SmartInstantiationAwareBeanPostProce
 			.anyMatch(DistributedLockAdvisor.class::isInstance);
 	}
 
-	/** Returns the proxies of a bean, beginning with the outermost one. */
-	static List<Advised> of(Object bean) {
+	/** Returns the proxies of a bean that lock, beginning with the outermost one. */
+	static List<Advised> locking(Object bean) {
 		List<Advised> proxies = new ArrayList<>();
 		for (Object each = bean; each instanceof Advised proxy; each = AopProxyUtils.getSingletonTarget(proxy)) {
-			proxies.add(proxy);
+			if (lockAdvisor(proxy).isPresent()) {
+				proxies.add(proxy);
+			}
 		}
 		return proxies;
 	}

@@ -40,6 +40,7 @@ import reactor.core.publisher.Mono;
 
 import org.springframework.aop.Advisor;
 import org.springframework.aop.config.AopConfigUtils;
+import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopContext;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.ProxyFactory;
@@ -108,6 +109,29 @@ class SecondProxyTests {
 				triggerTwice(context);
 				assertThat(events).containsExactly("report");
 			});
+	}
+
+	@Test
+	void jobRunsOnceWithAnotherProxyBetweenTheTwo() {
+		LockedBeans.engine()
+			.withUserConfiguration(OtherCreator.class, SecondCreator.class, Scheduling.class)
+			.withBean("report", Report.class)
+			.run((context) -> {
+				Object middle = AopProxyUtils.getSingletonTarget(context.getBean(Report.class));
+				assertThat(((Advised) middle).getAdvisors()).as("of the proxy in the middle").isEmpty();
+				assertThat(AopProxyUtils.getSingletonTarget(middle)).matches(AopUtils::isAopProxy, "is a proxy");
+				triggerTwice(context);
+				assertThat(events).containsExactly("report");
+			});
+	}
+
+	@Test
+	void frozenSecondProxyFailsAtStartupOnlyForAJob() {
+		ApplicationContextRunner frozen = LockedBeans.engine().withUserConfiguration(FrozenCreator.class);
+		frozen.withBean(Orders.class)
+			.run((context) -> assertThat(context.getBean(Orders.class).permits()).isPositive());
+		frozen.withBean(Report.class)
+			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining("'frozen'"));
 	}
 
 	@ParameterizedTest
@@ -188,6 +212,18 @@ class SecondProxyTests {
 		static DefaultAdvisorAutoProxyCreator secondCreator() {
 			DefaultAdvisorAutoProxyCreator creator = new DefaultAdvisorAutoProxyCreator();
 			creator.setProxyTargetClass(true);
+			return creator;
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class FrozenCreator {
+
+		@Bean
+		static DefaultAdvisorAutoProxyCreator frozenCreator() {
+			DefaultAdvisorAutoProxyCreator creator = SecondCreator.secondCreator();
+			creator.setFrozen(true);
 			return creator;
 		}
 
