@@ -19,12 +19,10 @@ import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.PriorityQueue;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
@@ -46,7 +44,7 @@ import org.slf4j.LoggerFactory;
 final class ConnectionWorkers implements AutoCloseable {
 
 	/*-
-	 * Calls wait in one queue, the most urgent first, and only workers that have a connection
+	 * Calls wait in one CallQueue, which orders them, and only workers that have a connection
 	 * take them. So no call waits for a connection while another one is idle, and a database
 	 * that refuses further connections, or takes seconds to open one, only reduces throughput.
 	 *
@@ -93,8 +91,7 @@ final class ConnectionWorkers implements AutoCloseable {
 	private final AtomicLong numbers = new AtomicLong();
 
 	@GuardedBy("this")
-	private final Queue<SqlCall<?>> calls = new PriorityQueue<>(
-			Comparator.<SqlCall<?>, Urgency>comparing(SqlCall::urgency).thenComparing(SqlCall::number));
+	private final CallQueue calls;
 
 	/** The workers that have a connection. */
 	@GuardedBy("this")
@@ -136,6 +133,7 @@ final class ConnectionWorkers implements AutoCloseable {
 		this.opener = opener;
 		this.queuedCommands = queuedCommands;
 		this.max = max;
+		this.calls = new CallQueue(max);
 		this.table = table;
 		this.timeline = timeline;
 		this.validator = new ConnectionValidator(sessions, timeline);
@@ -166,7 +164,10 @@ final class ConnectionWorkers implements AutoCloseable {
 	private void add(SqlCall<?> call) {
 		boolean added;
 		synchronized (this) {
-			added = !this.closed && this.calls.size() < MAX_CALLS && this.calls.add(call);
+			added = !this.closed && this.calls.size() < MAX_CALLS;
+			if (added) {
+				this.calls.add(call);
+			}
 		}
 		if (added) {
 			proceed();
@@ -180,9 +181,7 @@ final class ConnectionWorkers implements AutoCloseable {
 	private void proceed() {
 		Request next;
 		synchronized (this) {
-			while (!this.idle.isEmpty() && mayBegin(this.calls.peek())) {
-				this.idle.pop().take(this.calls.remove());
-			}
+			assignCalls();
 			if (this.request != null || this.closed || !needsConnection()) {
 				return;
 			}
@@ -193,8 +192,23 @@ final class ConnectionWorkers implements AutoCloseable {
 	}
 
 	@GuardedBy("this")
-	private boolean mayBegin(@Nullable SqlCall<?> call) {
-		return call != null && busy() < Math.max(1, this.max - call.urgency().spared());
+	private void assignCalls() {
+		while (!this.idle.isEmpty() && !this.calls.isEmpty()) {
+			SqlCall<?> call = this.calls.take(running());
+			if (call == null) {
+				return;
+			}
+			this.idle.pop().take(call);
+		}
+	}
+
+	@GuardedBy("this")
+	private List<Urgency> running() {
+		return this.workers.stream()
+			.map((worker) -> worker.call)
+			.filter(Objects::nonNull)
+			.map(SqlCall::urgency)
+			.toList();
 	}
 
 	@GuardedBy("this")
@@ -270,7 +284,7 @@ final class ConnectionWorkers implements AutoCloseable {
 			// A single overdue login may still succeed.
 			boolean lasts = this.rejectedAt.isPresent() || !(failure instanceof SQLTimeoutException);
 			this.rejectedAt = OptionalLong.of(this.timeline.nanos());
-			lost = this.workers.isEmpty() ? removeCalls() : List.of();
+			lost = this.workers.isEmpty() ? this.calls.takeAll() : List.of();
 			warn = lasts && !this.warned && !this.closed && this.workers.stream().anyMatch(Worker::isExpired);
 			this.warned |= warn;
 		}
@@ -279,13 +293,6 @@ final class ConnectionWorkers implements AutoCloseable {
 			logger.warn("The lock store cannot replace its connections, and keeps using those that are open. {}",
 					reason.getMessage());
 		}
-	}
-
-	@GuardedBy("this")
-	private List<SqlCall<?>> removeCalls() {
-		List<SqlCall<?>> removed = List.copyOf(this.calls);
-		this.calls.clear();
-		return removed;
 	}
 
 	/** Lets a worker end after its current call. */
@@ -334,7 +341,7 @@ final class ConnectionWorkers implements AutoCloseable {
 		List<Worker> left;
 		synchronized (this) {
 			this.closed = true;
-			lost = removeCalls();
+			lost = this.calls.takeAll();
 			left = List.copyOf(this.workers);
 		}
 		lost.forEach((call) -> call.fail("The store was closed"));
@@ -389,7 +396,7 @@ final class ConnectionWorkers implements AutoCloseable {
 		@Override
 		public boolean mayBorrow() {
 			synchronized (ConnectionWorkers.this) {
-				Queue<SqlCall<?>> waiting = ConnectionWorkers.this.calls;
+				CallQueue waiting = ConnectionWorkers.this.calls;
 				return ConnectionWorkers.this.workers.isEmpty()
 						&& (waiting.isEmpty() || !waiting.stream().allMatch(SqlCall::background));
 			}

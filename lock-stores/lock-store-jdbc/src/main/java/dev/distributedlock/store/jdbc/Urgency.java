@@ -33,4 +33,8 @@ enum Urgency {
 		return this.spared;
 	}
 
+	boolean isRenewal() {
+		return this == RENEWAL || this == LANE_RENEWAL;
+	}
+
 }

@@ -32,6 +32,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -142,10 +143,14 @@ class ConnectionWorkersTests {
 
 	/** Occupies workers until the returned latch is released. */
 	private CountDownLatch occupy(int number) throws InterruptedException {
+		return occupy(number, Urgency.RENEWAL);
+	}
+
+	private CountDownLatch occupy(int number, Urgency urgency) throws InterruptedException {
 		CountDownLatch working = new CountDownLatch(number);
 		CountDownLatch done = new CountDownLatch(1);
 		for (int i = 0; i < number; i++) {
-			this.workers.call(Urgency.RENEWAL, (connection) -> {
+			this.workers.call(urgency, (connection) -> {
 				working.countDown();
 				Database.await(done);
 				return true;
@@ -201,13 +206,38 @@ class ConnectionWorkersTests {
 	/** Attempts may all wait for rows that an operator has locked. */
 	@Test
 	void attemptsLeaveWorkersToReleasesAndRenewals() throws Exception {
-		CountDownLatch done = occupy(MOST - 2);
+		CountDownLatch done = occupy(MOST - 2, Urgency.ATTEMPT);
 		CompletableFuture<Boolean> attempt = call(Urgency.ATTEMPT);
 		call(Urgency.RELEASE).join();
 		call(Urgency.RENEWAL).join();
 		assertThat(attempt).isNotDone();
 		done.countDown();
 		attempt.join();
+	}
+
+	/** Each release of a busy lock is followed by the next one. */
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2, 3, 4, MOST })
+	void endlessReleasesStarveNoOtherCall(int max) {
+		try (Workers busy = new Workers(dataSource(), max, this.now::get)) {
+			CountDownLatch queued = new CountDownLatch(1);
+			for (int lock = 0; lock < 2 * max; lock++) {
+				releaseEndlessly(busy.workers, queued);
+			}
+			List<CompletionStage<Boolean>> others = Stream.of(Urgency.LOOKUP, Urgency.ATTEMPT, Urgency.ATTEMPT)
+				.map((urgency) -> busy.workers.call(urgency, (connection) -> true))
+				.toList();
+			queued.countDown();
+			others.forEach((call) -> assertThat(call).succeedsWithin(Duration.ofSeconds(30)));
+		}
+	}
+
+	private static void releaseEndlessly(ConnectionWorkers workers, CountDownLatch begin) {
+		workers.call(Urgency.RELEASE, (connection) -> {
+			Database.await(begin);
+			releaseEndlessly(workers, begin);
+			return true;
+		});
 	}
 
 	/** Each validation of a dead connection takes the full timeout. */
