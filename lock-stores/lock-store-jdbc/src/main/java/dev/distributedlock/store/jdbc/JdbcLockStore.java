@@ -95,7 +95,7 @@ public final class JdbcLockStore implements LockStore {
 
 	private final Runnable stopTimer;
 
-	private final Subscribers subscribers = new Subscribers();
+	private final Subscribers subscribers;
 
 	private final LockRows lockRows;
 
@@ -145,6 +145,7 @@ public final class JdbcLockStore implements LockStore {
 			ThreadFactory threads) {
 		this.timer = timer;
 		this.stopTimer = stopTimer;
+		this.subscribers = new Subscribers(timer);
 		SessionSource sessions = new SessionSource(dataSource, options.commandTimeout().plus(GRACE), this.timer);
 		this.options = options;
 		CommandQueues queues = new CommandQueues();
@@ -225,7 +226,9 @@ public final class JdbcLockStore implements LockStore {
 	@Override
 	public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
 		boolean again = enlist(command);
-		return submit(new Attempt(command, again)).thenApply((result) -> settle(command, result, again));
+		CompletionStage<AcquireResult> response = submit(new Attempt(command, again));
+		return (again ? response : delistIfFailed(command, response))
+			.thenApply((result) -> settle(command, result, again));
 	}
 
 	@Override
@@ -233,7 +236,7 @@ public final class JdbcLockStore implements LockStore {
 		// A message may have granted it the lock.
 		this.subscribers.waitsNoLonger(previous);
 		enlist(next);
-		return submit(new ReleaseAndAttempt(previous, token, next))
+		return delistIfFailed(next, submit(new ReleaseAndAttempt(previous, token, next)))
 			.thenApply((exchange) -> new Exchange(exchange.released(),
 					settle(next, Objects.requireNonNull(exchange.next()), /* again= */ false)));
 	}
@@ -244,6 +247,18 @@ public final class JdbcLockStore implements LockStore {
 	 */
 	private boolean enlist(AcquireCommand command) {
 		return command.waiting() && this.subscribers.waits(command.owner(), command.key());
+	}
+
+	/**
+	 * For an owner that is not known to be in the queue. An outage leaves thousands of
+	 * them, and the next attempt of one that still waits enlists it again.
+	 */
+	private <T> CompletionStage<T> delistIfFailed(AcquireCommand command, CompletionStage<T> response) {
+		return response.whenComplete((result, failure) -> {
+			if (failure != null) {
+				this.subscribers.waitsNoLonger(command.owner());
+			}
+		});
 	}
 
 	private AcquireResult settle(AcquireCommand command, AcquireResult result, boolean again) {

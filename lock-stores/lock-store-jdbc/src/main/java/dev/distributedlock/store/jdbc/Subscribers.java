@@ -15,24 +15,40 @@
  */
 package dev.distributedlock.store.jdbc;
 
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreListeners;
+import dev.distributedlock.store.state.RecordQueue;
 
 /**
  * The listeners of this instance, and its waiting owners. Thread-safe.
  */
 final class Subscribers {
 
+	/**
+	 * A waiting owner retries about once a second. One that has stopped is forgotten, as
+	 * it is in the row, because the engine may drop its release during an outage.
+	 */
+	private static final long FORGET_NANOS = TimeUnit.MICROSECONDS.toNanos(RecordQueue.FORGET_AFTER);
+
 	private final StoreListeners listeners = new StoreListeners();
 
-	private final ConcurrentMap<String, LockKey> waiting = new ConcurrentHashMap<>();
+	private final Ticker clock;
+
+	/** The last attempt of each owner, the oldest first. */
+	@GuardedBy("this")
+	private final Map<String, LastAttempt> waiting = new LinkedHashMap<>();
 
 	/**
 	 * Removes an owner once it is granted the lock: if the lock is lost later, no release
@@ -47,6 +63,10 @@ final class Subscribers {
 
 	};
 
+	Subscribers(Ticker clock) {
+		this.clock = clock;
+	}
+
 	/**
 	 * Adds a listener.
 	 * @param listener the listener
@@ -57,13 +77,25 @@ final class Subscribers {
 	}
 
 	/**
-	 * Adds a waiting owner.
+	 * Records an attempt of a waiting owner.
 	 * @param owner the owner
 	 * @param key the lock
 	 * @return whether it was already waiting
 	 */
-	boolean waits(String owner, LockKey key) {
-		return this.waiting.put(owner, key) != null;
+	synchronized boolean waits(String owner, LockKey key) {
+		boolean known = waitsNoLonger(owner);
+		forgetSilentOwners();
+		this.waiting.put(owner, new LastAttempt(key, this.clock.nanos()));
+		return known;
+	}
+
+	@GuardedBy("this")
+	private void forgetSilentOwners() {
+		long now = this.clock.nanos();
+		Iterator<LastAttempt> attempts = this.waiting.values().iterator();
+		while (attempts.hasNext() && now - attempts.next().at() > FORGET_NANOS) {
+			attempts.remove();
+		}
 	}
 
 	/**
@@ -71,21 +103,22 @@ final class Subscribers {
 	 * @param owner the owner
 	 * @return whether it was waiting
 	 */
-	boolean waitsNoLonger(String owner) {
+	synchronized boolean waitsNoLonger(String owner) {
 		return this.waiting.remove(owner) != null;
 	}
 
-	boolean isWaiting(String owner) {
+	synchronized boolean isWaiting(String owner) {
 		return this.waiting.containsKey(owner);
 	}
 
-	boolean isAnybodyWaiting() {
+	synchronized boolean isAnybodyWaiting() {
 		return !this.waiting.isEmpty() && !this.listeners.isEmpty();
 	}
 
-	/** Returns a copy of the locks with waiting owners. */
-	Set<LockKey> wanted() {
-		return Set.copyOf(this.waiting.values());
+	/** Returns the locks with waiting owners, after forgetting the silent owners. */
+	synchronized Set<LockKey> wanted() {
+		forgetSilentOwners();
+		return this.waiting.values().stream().map(LastAttempt::key).collect(Collectors.toSet());
 	}
 
 	/**
@@ -95,6 +128,9 @@ final class Subscribers {
 	void publish(Consumer<StoreListener> message) {
 		message.accept(this.granted);
 		this.listeners.publish(message);
+	}
+
+	private record LastAttempt(LockKey key, long at) {
 	}
 
 }

@@ -48,7 +48,7 @@ class GrantPollTests {
 
 	private final Time time = new Time();
 
-	private final Subscribers subscribers = new Subscribers();
+	private final Subscribers subscribers = new Subscribers(this.time);
 
 	private final List<Grant> grants = new ArrayList<>();
 
@@ -197,6 +197,28 @@ class GrantPollTests {
 	}
 
 	@Test
+	void pollsEndWhenTheOwnerStopsRetryingWithoutARelease() {
+		this.poll.start();
+		for (int retry = 0; retry < 3; retry++) {
+			this.time.now += Duration.ofSeconds(9).toNanos();
+			this.time.next();
+			assertThat(this.subscribers.waits("owner", KEY)).isTrue();
+		}
+		this.time.now += Duration.ofSeconds(11).toNanos();
+		this.time.next();
+		assertThat(this.queries).isEqualTo(3);
+		assertThat(this.time.tasks).isEmpty();
+	}
+
+	@Test
+	void silentOwnersAreForgottenAlsoWithoutPolls() {
+		this.subscribers.waits("silent", KEY);
+		this.time.now += Duration.ofSeconds(11).toNanos();
+		assertThat(this.subscribers.waits("owner", KEY)).isTrue();
+		assertThat(this.subscribers.isWaiting("silent")).isFalse();
+	}
+
+	@Test
 	void pollsEndWhenMessagesArrive() {
 		this.poll.start();
 		this.messages = true;
@@ -215,9 +237,11 @@ class GrantPollTests {
 
 		private boolean full;
 
+		private long now;
+
 		@Override
 		public long nanos() {
-			return 0;
+			return this.now;
 		}
 
 		private void next() {

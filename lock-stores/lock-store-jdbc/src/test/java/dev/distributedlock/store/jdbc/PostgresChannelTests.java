@@ -66,7 +66,7 @@ class PostgresChannelTests {
 	private final AtomicLong skipped = new AtomicLong();
 
 	private PostgresChannel channel(DataSource connections) {
-		Subscribers subscribers = new Subscribers();
+		Subscribers subscribers = new Subscribers(() -> 0);
 		subscribers.add(counting(this.resumed));
 		subscribers.add(new StoreListener() {
 
