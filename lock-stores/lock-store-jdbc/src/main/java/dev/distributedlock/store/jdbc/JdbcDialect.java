@@ -51,7 +51,7 @@ enum JdbcDialect {
 			String sql = """
 					insert into {table} as l(owner, instance, first_token, last_token, held_since, held_until, version, id, lock_name)
 					select :owner, :instance, n, n + :additionalTokens, n, n + :lease, n, :id, :name
-					from (select {now} as n) t
+					from (select {now} as n, {enableWarning}) t
 					on conflict (id) do update
 					set owner = excluded.owner,
 					    instance = excluded.instance,
@@ -81,6 +81,16 @@ enum JdbcDialect {
 		@Override
 		boolean canNotify() {
 			return true;
+		}
+
+		@Override
+		String resolve(String template, String table) {
+			return super.resolve(template, table).replace("{enableWarning}", PostgresReplica.ENABLE_WARNING);
+		}
+
+		@Override
+		String checked() {
+			return " from (select " + PostgresReplica.ENABLE_WARNING + ") checked";
 		}
 
 		@Override
@@ -344,10 +354,14 @@ enum JdbcDialect {
 		return this == MYSQL || this == MARIADB;
 	}
 
-	/** Replaces the placeholders for the table, its columns and the clock. */
+	/**
+	 * Replaces the placeholders for the table, its columns, the clock and
+	 * {@link #checked}.
+	 */
 	String resolve(String template, String table) {
 		return template.replace("{columns}", LockStatements.COLUMNS)
 			.replace("{now}", this.now)
+			.replace("{checked}", checked())
 			.replace("{table}", table);
 	}
 
@@ -418,6 +432,14 @@ enum JdbcDialect {
 	/** Returns whether the database supports notifications between sessions. */
 	boolean canNotify() {
 		return false;
+	}
+
+	/**
+	 * Returns the clause that follows the assignments of an update without a result, so
+	 * that {@link #requireWrite} can check it.
+	 */
+	String checked() {
+		return "";
 	}
 
 	/**

@@ -33,7 +33,7 @@ final class LockStatements {
 	private static final String RENEW = SqlLayout.compact("""
 			update {table}
 			set held_until = case when held_until < {now} + :lease then {now} + :lease else held_until end,
-			    version = version + 1
+			    version = version + 1{checked}
 			where id = :id and owner = :owner and (:token = 0 or first_token = :token) and held_until > {now}""");
 
 	/** Replaces a part of one holder's line, whatever else has changed. */
@@ -41,7 +41,7 @@ final class LockStatements {
 			update {table}
 			set state = replace(state, :before, :after),
 			    held_until = case when held_until < :until then :until else held_until end,
-			    version = version + 1
+			    version = version + 1{checked}
 			where id = :id and state like :pattern and {now} < :end""");
 
 	private final JdbcDialect dialect;
@@ -86,7 +86,7 @@ final class LockStatements {
 		this.readFromPrimary = dialect.resolve(dialect.fromPrimary(this.read), table);
 		this.write = "update " + table
 				+ " set owner=?,instance=?,first_token=?,last_token=?,held_since=?,held_until=?,state=?"
-				+ ",version=version+1 where id=? and version=?";
+				+ ",version=version+1" + dialect.checked() + " where id=? and version=?";
 		this.probe = "update " + table + " set version=version+1,lock_name=lock_name,owner=owner,instance=instance"
 				+ ",first_token=first_token,last_token=last_token,held_since=held_since"
 				+ ",held_until=held_until,state=state where id='probe'";

@@ -55,7 +55,7 @@ final class PostgresBatch implements BatchStatements {
 			  and l.id = any(array(
 			      select id from {table} where id = any(array(select id from n)) for update skip locked
 			  ))
-			returning l.id, l.first_token""");
+			returning l.id, l.first_token, {enableWarning}""");
 
 	/**
 	 * Reads the clock for each row, because the statement may wait for an earlier one.
@@ -69,7 +69,7 @@ final class PostgresBatch implements BatchStatements {
 					    from unnest({arrays}) n(id, lock_name, owner, instance, tokens, lease)
 					) n
 					on conflict (id) do nothing
-					returning id, first_token""");
+					returning id, first_token, {enableWarning}""");
 
 	private static final String DELETE = SqlLayout.compact("""
 			delete from {table}

@@ -134,7 +134,7 @@ final class PostgresQueue {
 			        state = nullif(E'1\\n' || others || coalesce(:joiningLine::text || {now} || E'\\n', ''), E'1\\n')
 			    from n
 			    where l.id = n.id
-			    returning {columns}{notify}
+			    returning {columns}, {enableWarning}{notify}
 			)
 			{writtenOrCurrentRow}""";
 

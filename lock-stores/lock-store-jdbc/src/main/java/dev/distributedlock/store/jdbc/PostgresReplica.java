@@ -26,9 +26,16 @@ import org.postgresql.util.ServerErrorMessage;
 /**
  * Detects writes that PostgreSQL has not replicated although it is configured to. If the
  * statement timeout ends the wait for a synchronous replica, the server keeps the write,
- * reports success and adds a warning.
+ * reports success and adds a warning. So it does if an operator cancels the statement.
  */
 final class PostgresReplica {
+
+	/**
+	 * Part of each statement that grants or renews a lock, because a session with
+	 * {@code client_min_messages=error} would not get the warning. The setting ends with
+	 * the transaction, after the wait. SQL firewalls reject the function in a condition.
+	 */
+	static final String ENABLE_WARNING = "set_config('client_min_messages','warning',true)";
 
 	/**
 	 * The server function that waits. The warning text is localized, so it cannot be

@@ -295,7 +295,9 @@ class JdbcStoreIntegrationTests {
 	void grantThatNoSynchronousReplicaHasConfirmedFails() {
 		HikariDataSource operator = Database.POSTGRESQL.pool(10);
 		storeWithTable(operator);
-		JdbcLockStore store = store(Database.POSTGRESQL.pool(10), Duration.ofSeconds(1));
+		JdbcLockStore store = store(
+				Database.POSTGRESQL.pool(10, (config) -> config.setConnectionInitSql("set client_min_messages=error")),
+				Duration.ofSeconds(1));
 		// Skips the test on an external server, whose configuration must not change.
 		Database.POSTGRESQL.server().signal("-CONT");
 		Database.execute(operator, "alter system set synchronous_standby_names='absent'");
