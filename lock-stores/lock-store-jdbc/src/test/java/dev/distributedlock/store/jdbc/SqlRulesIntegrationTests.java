@@ -19,9 +19,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.distributedlock.store.AcquireCommand;
@@ -34,6 +36,7 @@ import dev.distributedlock.store.jdbc.LockTable.Reading;
 import dev.distributedlock.store.jdbc.MySqlQueue.Passed;
 import dev.distributedlock.store.state.LockRecord;
 import dev.distributedlock.store.state.RecordDecision.Ended;
+import dev.distributedlock.store.state.RecordHolder;
 import dev.distributedlock.store.state.RecordTime;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -177,6 +180,26 @@ class SqlRulesIntegrationTests extends RandomRecords {
 			assertThat(token).isBetween(before.now(), read().now());
 			assertSameLock(new Reading(read().row(), token), expected, before.row(), seed);
 		}
+	}
+
+	/** A lease may expire between the reading and the statement. */
+	@ParameterizedTest
+	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
+	void renewalInStateDoesNotReviveAnExpiredLease(Database database) throws SQLException {
+		open(database);
+		Reading start = read();
+		long since = start.now() - HOUR;
+		Map<String, RecordHolder> holders = Map.of("expired",
+				new RecordHolder("expired", "shop", ADDRESS, 1, 1, since, start.now() - 1, 5), "valid",
+				new RecordHolder("valid", "shop", ADDRESS, 2, 2, since, start.now() + HOUR, 5));
+		this.table.write(this.connection, ID,
+				RowCodec.row(new LockRecord(holders.values(), List.of(), 2), start.row().version()), List.of());
+		List<RenewCommand> renewals = Stream.of("expired", "valid")
+			.map((owner) -> new RenewCommand(KEY, owner, LockStore.ANY_GRANT, Duration.ofHours(3)))
+			.toList();
+		assertThat(this.table.renewInState(this.connection, renewals, holders, since)).containsExactly(false, true);
+		assertThat(read().lock().holders()).containsExactlyInAnyOrder(holders.get("expired"),
+				new RecordHolder("valid", "shop", ADDRESS, 2, 2, since, since + 3 * HOUR, 5));
 	}
 
 	private void compare(Rule rule) throws SQLException {
