@@ -38,8 +38,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Executes commands for many locks with one read and one multi-row compare-and-swap; new
- * rows take a further statement. Leaves commands without a result if their row is locked,
- * has changed since the read, or passes to a waiter. Thread-safe.
+ * rows take a further statement. Leaves commands without a result if their row is locked
+ * or reserved, has changed since the read, or passes to a waiter. Thread-safe.
  */
 final class BatchRows {
 
@@ -136,7 +136,8 @@ final class BatchRows {
 			else if (!decision.needsWrite()) {
 				decision.confirm();
 			}
-			else if (decision.granted.isEmpty() && !snapshot.locked().contains(decision.id())) {
+			else if (decision.granted.isEmpty() && !decision.isReserved()
+					&& !snapshot.locked().contains(decision.id())) {
 				changed.add(decision);
 			}
 		}

@@ -60,14 +60,17 @@ import org.jspecify.annotations.Nullable;
  * exclusive locks without waiters. Otherwise {@link LockRecord} decides, and its decision
  * is written if the row has not changed meanwhile. {@link PostgresQueue} and
  * {@link MySqlQueue} avoid most of these conflicts for exclusive locks, and
- * {@link RowTurns} does for shared ones.
+ * {@link RowTurns} resolves the others.
  */
 final class LockRows {
 
 	static final int MAX_CONFLICTS = 100;
 
-	/** After that many conflicts, renewals no longer depend on the version of the row. */
-	static final int CONFLICTS_OF_A_RENEWAL = 3;
+	/**
+	 * After that many conflicts, renewals no longer depend on the version of the row, and
+	 * other commands may reserve it.
+	 */
+	static final int SEVERAL_CONFLICTS = 3;
 
 	private static final int CONFLICTS_WITHOUT_PAUSE = 2;
 
@@ -242,32 +245,46 @@ final class LockRows {
 	private void decide(Connection connection, List<LockCommand<?>> commands, BooleanSupplier renewalWaits,
 			Reader reader) throws SQLException {
 		try (Turn turn = this.turns.at(connection, commands.get(0).id)) {
-			RowDecision decision = RowDecision.of(commands, reader.read(0), this.address);
-			if (this.turns.areExpected(decision)) {
-				decision = RowDecision.of(commands, turn.await(decision.time.now()), this.address);
-			}
+			RowDecision decision = decideInOrder(commands, reader.read(0), turn);
+			long since = decision.time.now();
 			for (int conflicts = 1; !apply(connection, decision, turn); conflicts++) {
-				// No command gets its response before this method returns.
-				if (conflicts >= CONFLICTS_OF_A_RENEWAL
-						&& (renewInPlace(connection, decision, turn) || renewalWaits.getAsBoolean())) {
-					return;
+				boolean reserves = false;
+				if (conflicts >= SEVERAL_CONFLICTS) {
+					boolean renewed = renewInPlace(connection, decision, turn);
+					reserves = this.turns.needReservation(decision, since);
+					if (reserves) {
+						turn.reserve(decision);
+					}
+					// No command gets its response before this method returns.
+					if (renewed || renewalWaits.getAsBoolean()) {
+						return;
+					}
 				}
 				if (conflicts == MAX_CONFLICTS) {
 					throw tooManyConflicts();
 				}
-				Reading reading;
-				if (this.turns.suit(decision)) {
+				if (reserves || this.turns.suit(decision)) {
 					this.turns.lost(decision);
-					reading = turn.await(decision.time.now());
+					decision = decideInTurn(decision, turn);
 				}
 				else {
 					turn.close();
 					pauseAfter(conflicts);
-					reading = reader.read(conflicts);
+					decision = decideInOrder(commands, reader.read(conflicts), turn);
 				}
-				decision = RowDecision.of(commands, reading, this.address);
 			}
 		}
+	}
+
+	/** Decides on a reading, unless its write would overtake those that take turns. */
+	private RowDecision decideInOrder(List<LockCommand<?>> commands, @Nullable Reading reading, Turn turn)
+			throws SQLException {
+		RowDecision decision = RowDecision.of(commands, reading, this.address);
+		return this.turns.areExpected(decision) ? decideInTurn(decision, turn) : decision;
+	}
+
+	private RowDecision decideInTurn(RowDecision earlier, Turn turn) throws SQLException {
+		return RowDecision.of(earlier.commands, turn.await(earlier.time.now()), this.address);
 	}
 
 	/**
@@ -343,7 +360,8 @@ final class LockRows {
 
 	private boolean send(Connection connection, RowDecision decision, Turn turn) throws SQLException {
 		LockRow row = decision.reading.row();
-		if (this.queue != null && row.owner() != null && !decision.owners().contains(row.owner())) {
+		if (this.queue != null && row.owner() != null && !decision.owners().contains(row.owner())
+				&& RowCodec.reservation(row) == null) {
 			LockRecord before = RowCodec.record(row);
 			if (before.holders().equals(decision.lock.holders())) {
 				// While the lock is handed over with single statements, its version may

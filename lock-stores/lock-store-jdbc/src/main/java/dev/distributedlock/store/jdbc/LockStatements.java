@@ -44,6 +44,14 @@ final class LockStatements {
 			    version = version + 1{checked}
 			where id = :id and state like :pattern and {now} < :end""");
 
+	/** Puts a line in front of the others, unless a later version has written the row. */
+	private static final String RESERVE = SqlLayout.compact("""
+			update {table}
+			set state = concat({state}, coalesce(substr(state, 3), '')),
+			    held_until = greatest(held_until, 1),
+			    version = version + 1
+			where id = :id and (state is null or state like '1_H%' or state like '1_W%')""");
+
 	private final JdbcDialect dialect;
 
 	private final String table;
@@ -59,6 +67,8 @@ final class LockStatements {
 	final NamedSql renew;
 
 	final NamedSql renewInState;
+
+	final NamedSql reserve;
 
 	/** Parameter: id. */
 	final String read;
@@ -82,6 +92,9 @@ final class LockStatements {
 		this.release = NamedSql.parse(dialect.resolve(RELEASE, table));
 		this.renew = NamedSql.parse(dialect.resolve(RENEW, table));
 		this.renewInState = NamedSql.parse(dialect.resolve(RENEW_IN_STATE, table));
+		// Depending on the driver's options, PostgreSQL cannot infer the type.
+		String state = (dialect == JdbcDialect.POSTGRESQL) ? ":state::text" : ":state";
+		this.reserve = NamedSql.parse(dialect.resolve(RESERVE.replace("{state}", state), table));
 		this.read = "select " + COLUMNS + "," + now + " from " + table + " where id=?";
 		this.readFromPrimary = dialect.resolve(dialect.fromPrimary(this.read), table);
 		this.write = "update " + table

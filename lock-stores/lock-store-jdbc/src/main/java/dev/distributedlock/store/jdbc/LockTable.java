@@ -260,6 +260,14 @@ final class LockTable {
 			.set("lease", RowCodec.micros(command.lease()));
 	}
 
+	/** Adds a reservation to a row, whatever else has changed. */
+	void reserve(Connection connection, String id, RowReservation reservation) throws SQLException {
+		try (PreparedStatement statement = limited(connection.prepareStatement(this.statements.reserve.text()))) {
+			this.statements.reserve.parameters(statement).set("id", id).set("state", RowCodec.state(reservation));
+			statement.executeUpdate();
+		}
+	}
+
 	/** Reads a row, which may be stale if a proxy sends queries to a replica. */
 	@Nullable Reading read(Connection connection, String id) throws SQLException {
 		return read(connection, this.statements.read, id);

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import dev.distributedlock.LockRequest;
 import dev.distributedlock.store.state.LockRecord;
 import dev.distributedlock.store.state.RecordHolder;
 import dev.distributedlock.store.state.RecordWaiter;
@@ -32,13 +33,27 @@ import org.jspecify.annotations.Nullable;
  */
 final class RowCodec {
 
+	/*-
+	 * A RowReservation is the line of a holder whose lease has ended, in front of all other lines.
+	 * The statements that grant, release or pass on a lock without reading it do not apply to a
+	 * state with a holder, so no instance can miss the line. A version that knows no reservations
+	 * removes it like any expired lease.
+	 */
+
 	private static final String VERSION = "1";
+
+	private static final String HEADER = VERSION + '\n';
 
 	private static final char HOLDER = 'H';
 
 	private static final char WAITER = 'W';
 
 	private static final String SEPARATOR = "\t";
+
+	/** The owner in the line of a reservation. */
+	private static final String NOBODY = "-reserved";
+
+	private static final String RESERVED = HOLDER + SEPARATOR + NOBODY + SEPARATOR;
 
 	private static final int MAX_INSTANCE = 255;
 
@@ -71,6 +86,9 @@ final class RowCodec {
 							+ NameCodec.escape(lines[0], 10) + ", this version reads " + VERSION + ')');
 		}
 		for (int i = 1; i < lines.length; i++) {
+			if (lines[i].startsWith(RESERVED)) {
+				continue;
+			}
 			String[] parts = lines[i].split(SEPARATOR, -1);
 			String instance = NameCodec.unescape(parts[2]);
 			if (parts[0].charAt(0) == HOLDER) {
@@ -97,15 +115,42 @@ final class RowCodec {
 				alone.since(), alone.until(), state);
 	}
 
+	/** Returns the reservation in a row, whether or not it is still in effect. */
+	static @Nullable RowReservation reservation(LockRow row) {
+		String state = row.state();
+		if (state == null || !state.startsWith(HEADER + RESERVED)) {
+			return null;
+		}
+		String[] parts = state.substring(HEADER.length(), state.indexOf('\n', HEADER.length())).split(SEPARATOR, -1);
+		return new RowReservation(parts[3], number(parts[6]));
+	}
+
+	/** Returns the state of a row that has nothing but a reservation. */
+	static String state(RowReservation reservation) {
+		return HEADER + line(new RecordHolder(NOBODY, /* instance= */ "", reservation.address(),
+				/* first= */ 0, /* last= */ 0, reservation.since(), /* until= */ 0, LockRequest.SHARED));
+	}
+
+	/** Adds a reservation to a row that has none. */
+	static LockRow reserved(LockRow row, RowReservation reservation) {
+		String others = (row.state() != null) ? row.state().substring(HEADER.length()) : "";
+		// A row with a state is only purged if it has the end of a lease.
+		return new LockRow(row.version(), row.owner(), row.instance(), row.firstToken(), row.lastToken(), row.since(),
+				Math.max(row.until(), 1), state(reservation) + others);
+	}
+
+	private static String line(RecordHolder holder) {
+		return fields(HOLDER, holder.owner(), holder.instance(), holder.address(), holder.first(), holder.last(),
+				holder.since(), holder.until()) + holder.maxHolders() + '\n';
+	}
+
 	private static @Nullable String state(List<RecordHolder> holders, List<RecordWaiter> waiters) {
 		if (holders.isEmpty() && waiters.isEmpty()) {
 			return null;
 		}
-		StringBuilder state = new StringBuilder(VERSION).append('\n');
+		StringBuilder state = new StringBuilder(HEADER);
 		for (RecordHolder holder : holders) {
-			state.append(fields(HOLDER, holder.owner(), holder.instance(), holder.address(), holder.first(),
-					holder.last(), holder.since(), holder.until()));
-			state.append(holder.maxHolders()).append('\n');
+			state.append(line(holder));
 		}
 		for (RecordWaiter waiter : waiters) {
 			state.append(lineWithoutTime(waiter)).append(waiter.seen()).append('\n');

@@ -51,12 +51,17 @@ final class RowDecision {
 	/** The grants to waiters, whose instances must be notified. */
 	final List<Granted> granted = new ArrayList<>(0);
 
+	/** The reservation of the row, if one is in effect. */
+	private final @Nullable RowReservation reservation;
+
 	private RowDecision(List<LockCommand<?>> commands, Reading reading, String address) {
 		this.commands = commands;
 		this.reading = reading;
 		this.lock = reading.lock();
 		this.time = new RecordTime(reading.now());
 		this.address = address;
+		RowReservation stored = RowCodec.reservation(reading.row());
+		this.reservation = (stored != null && stored.isInEffect(reading.now())) ? stored : null;
 	}
 
 	/**
@@ -92,7 +97,16 @@ final class RowDecision {
 
 	/** Returns the row to write, with the version that it replaces. */
 	LockRow row() {
-		return RowCodec.row(this.lock, this.reading.row().version());
+		LockRow row = RowCodec.row(this.lock, this.reading.row().version());
+		return (this.reservation == null || endsReservation()) ? row : RowCodec.reserved(row, this.reservation);
+	}
+
+	boolean isReserved() {
+		return this.reservation != null;
+	}
+
+	private boolean endsReservation() {
+		return this.reservation != null && this.reservation.address().equals(this.address);
 	}
 
 	/**
@@ -101,7 +115,7 @@ final class RowDecision {
 	 * write proves that the row was current.
 	 */
 	boolean needsWrite() {
-		return this.lock.isChanged() || !this.commands.stream().allMatch(LockCommand::isDenied);
+		return this.lock.isChanged() || endsReservation() || !this.commands.stream().allMatch(LockCommand::isDenied);
 	}
 
 	boolean needsRow() {

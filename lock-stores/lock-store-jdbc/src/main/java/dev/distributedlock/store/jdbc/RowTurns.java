@@ -31,13 +31,14 @@ import dev.distributedlock.internal.Guides;
 import dev.distributedlock.store.jdbc.LockTable.Message;
 import dev.distributedlock.store.jdbc.LockTable.Reading;
 import dev.distributedlock.store.state.LockRecord;
+import dev.distributedlock.store.state.RecordHolder;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets instances take turns at the row of a shared lock after a conflict, in PostgreSQL,
- * MySQL and MariaDB. Thread-safe.
+ * Lets instances take turns at the row of a lock after conflicts, in PostgreSQL, MySQL
+ * and MariaDB. Thread-safe.
  */
 final class RowTurns {
 
@@ -46,6 +47,10 @@ final class RowTurns {
 	 * one succeeds, and some lose until their callers time out. The losers therefore queue for an
 	 * advisory lock of the database before they read again. For a while, they also queue
 	 * before their first write, or they would keep overtaking the instance whose turn it is.
+	 *
+	 * An instance that is closer to the database than the others never loses, and so does not know
+	 * that they queue. One that keeps losing therefore adds a RowReservation to the row, with a
+	 * statement that cannot conflict. All who read it take turns, also at an exclusive lock.
 	 *
 	 * A turn only avoids conflicts: the write still compares the version. It does not lock the row,
 	 * because an instance that is paused or cut off would then block all renewals. Such an instance
@@ -63,6 +68,12 @@ final class RowTurns {
 
 	/** How long after a conflict all commands for a lock wait for a turn, in µs. */
 	private static final long CROWDED_MICROS = 3 * MICROS;
+
+	/**
+	 * How long commands for an exclusive lock lose before they reserve its row, in µs.
+	 * Close instances also lose a few conflicts, and turns slow down hand-overs.
+	 */
+	private static final long PATIENCE_MICROS = TimeUnit.MILLISECONDS.toMicros(150);
 
 	private static final int MAX_CROWDED = 1_000;
 
@@ -85,16 +96,25 @@ final class RowTurns {
 		this.unavailable = new AtomicBoolean(table.dialect() != JdbcDialect.POSTGRESQL && !table.dialect().isMySql());
 	}
 
-	/**
-	 * Returns whether a decision that has lost a conflict should wait for a turn. Holders
-	 * with very short leases could lose them behind a paused instance.
-	 */
+	/** Returns whether a decision that has lost a conflict should wait for a turn. */
 	boolean suit(RowDecision decision) {
-		LockRecord lock = decision.lock;
-		boolean shared = lock.holders().stream().anyMatch((holder) -> holder.maxHolders() > 1)
+		return (isShared(decision.lock) || decision.isReserved()) && arePossible(decision);
+	}
+
+	private static boolean isShared(LockRecord lock) {
+		return lock.holders().stream().anyMatch((holder) -> holder.maxHolders() > 1)
 				|| lock.waiters().stream().anyMatch((waiter) -> !waiter.isExclusive());
-		return shared && !this.unavailable.get() && !decision.needsRow()
-				&& lock.holders().stream().anyMatch((holder) -> holder.until() - decision.time.now() > 2 * MICROS);
+	}
+
+	/** Holders with very short leases could lose them behind a paused instance. */
+	private boolean arePossible(RowDecision decision) {
+		if (this.unavailable.get() || decision.needsRow()) {
+			return false;
+		}
+		List<RecordHolder> holders = decision.lock.isHeld() ? decision.lock.holders()
+				: decision.reading.lock().holders();
+		return holders.isEmpty()
+				|| holders.stream().anyMatch((holder) -> holder.until() - decision.time.now() > 2 * MICROS);
 	}
 
 	/** Records that a decision has lost a conflict. */
@@ -105,11 +125,23 @@ final class RowTurns {
 		this.conflicts.put(decision.id(), decision.time.now());
 	}
 
+	/**
+	 * Returns whether a decision that has lost several conflicts should reserve the row.
+	 * @param since the database clock when its commands were first decided, in µs
+	 */
+	boolean needReservation(RowDecision decision, long since) {
+		// The release of the last permit leaves no shared lock.
+		boolean shared = isShared(decision.lock) || isShared(decision.reading.lock());
+		return !decision.isReserved() && (shared || decision.time.now() - since > PATIENCE_MICROS)
+				&& decision.commands.stream().anyMatch(LockCommand::isPending) && arePossible(decision);
+	}
+
 	/** Returns whether a decision should wait for a turn before it has had a conflict. */
 	boolean areExpected(RowDecision decision) {
 		Long conflict = this.conflicts.get(decision.id());
-		return conflict != null && Math.abs(decision.time.now() - conflict) < CROWDED_MICROS && decision.needsWrite()
-				&& suit(decision);
+		boolean crowded = conflict != null && Math.abs(decision.time.now() - conflict) < CROWDED_MICROS
+				&& isShared(decision.lock);
+		return (crowded || decision.isReserved()) && decision.needsWrite() && arePossible(decision);
 	}
 
 	/** Returns the turn of a connection at a row, which has not been taken yet. */
@@ -157,11 +189,16 @@ final class RowTurns {
 			}
 		}
 
+		/** Makes all instances take turns until this one has written the row. */
+		final void reserve(RowDecision decision) throws SQLException {
+			close();
+			this.table.reserve(this.connection, this.id, new RowReservation(decision.address, decision.time.now()));
+		}
+
 		private void giveUp(SQLException rejection) {
 			if (!RowTurns.this.unavailable.getAndSet(true)) {
-				logger.warn(
-						"The database, a pooler or an SQL firewall rejects advisory locks: {}. Calls can fail if "
-								+ "many instances share a read lock or permits. See {}",
+				logger.warn("The database, a pooler or an SQL firewall rejects advisory locks: {}. Calls can fail if "
+						+ "many instances share a read lock or permits, or if one is far from the database. See {}",
 						SqlProblem.text(rejection), Guides.URL + "reference/stores/jdbc.md#readers-and-permits");
 			}
 		}
@@ -237,8 +274,9 @@ final class RowTurns {
 	}
 
 	/**
-	 * The turn is kept after a further conflict. A read here waits for the previous
-	 * commit, so an instance without a turn is often faster than the next one with it.
+	 * The turn is kept after a further conflict, as long as others use its name. A read
+	 * here waits for the previous commit, so an instance without a turn is often faster
+	 * than the next one with it.
 	 */
 	private final class MySqlTurn extends Turn {
 
@@ -251,6 +289,9 @@ final class RowTurns {
 		@Override
 		@Nullable Reading takeAndRead(long period) throws SQLException {
 			String name = "distributed-lock:" + this.id.hashCode() + ':' + period;
+			if (!name.equals(this.taken)) {
+				close();
+			}
 			if (this.taken == null && call("get_lock(?," + SECONDS + ")", name)) {
 				this.taken = name;
 			}

@@ -25,7 +25,8 @@
  * commands that wait for a worker share one read and one multi-row write, and two more
  * statements check their conditions themselves while a lock is held exclusively: one
  * changes the queue, and one passes the lock to an exclusive waiter. After a conflict on
- * a shared lock, instances take turns with an advisory lock.</li>
+ * a shared lock, and after several on any lock, instances take turns with an advisory
+ * lock.</li>
  * <li><b>Expiry</b>: the row records when a grant ends, in µs of the database's clock,
  * and every statement compares it with that clock. The clocks and time zones of the JVMs
  * do not matter.</li>

@@ -231,7 +231,7 @@ abstract class JdbcLockStoreContract extends LockStoreContract implements Shared
 			if (sql.equals(inPlace)) {
 				await(this.first.release(key, "far", token));
 			}
-			else if (isConditionalWrite(sql) && conflicts.incrementAndGet() <= LockRows.CONFLICTS_OF_A_RENEWAL) {
+			else if (isConditionalWrite(sql) && conflicts.incrementAndGet() <= LockRows.SEVERAL_CONFLICTS) {
 				changeAllRows();
 			}
 		}), options().build())) {

@@ -178,6 +178,46 @@ class RowTurnsIntegrationTests {
 		assertThat(output).doesNotContain(WARNING);
 	}
 
+	@ParameterizedTest
+	@EnumSource(names = { "MYSQL", "MARIADB" })
+	void turnOfAnEarlierSecondIsExchangedForTheCurrentOne(Database database) throws SQLException {
+		start(database);
+		Connection connection = connect();
+		Turn turn = new RowTurns(this.table).at(ObservedDataSource.observe(connection, this.sent::add), ID);
+		for (long now : List.of(0L, 999_999L, 1_000_000L)) {
+			turn.await(now);
+		}
+		assertThat(this.sent).filteredOn(TAKES_TURN).hasSize(2);
+		assertThat(new JdbcTemplate(new SingleConnectionDataSource(connection, true))
+			.queryForObject("select release_all_locks()", Integer.class)).isOne();
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "POSTGRESQL", "MYSQL", "MARIADB" })
+	void reservationOfALostInstanceEndsAndDoesNotPreventThePurge(Database database) throws SQLException {
+		start(database);
+		Connection connection = ObservedDataSource.observe(connect(), this.sent::add);
+		RowReservation ended = new RowReservation("lost", 0);
+		this.table.insertFree(connection, KEY, ID);
+		this.table.reserve(connection, ID, ended);
+		assertThat(this.table.purge(connection, Duration.ofMinutes(5), LockTable.BEGIN, "g")).isOne();
+
+		read(connection, "first", LEASE);
+		this.table.reserve(connection, ID, ended);
+		assertThat(read(connection, "second", LEASE)).isInstanceOf(Acquired.class);
+		assertThat(RowCodec.reservation(this.table.read(connection, ID).row())).isNull();
+		assertThat(this.sent).noneMatch(TAKES_TURN);
+	}
+
+	@Test
+	void rowOfALaterVersionIsNotReserved() throws SQLException {
+		start(Database.POSTGRESQL);
+		this.table.insertFree(connect(), KEY, ID);
+		Database.execute(this.dataSource, "update " + this.name + " set state = '2\nH'");
+		this.table.reserve(connect(), ID, new RowReservation("here", 0));
+		assertThat(this.table.read(connect(), ID).row().state()).isEqualTo("2\nH");
+	}
+
 	/** An open transaction holds back vacuum and schema changes in the whole database. */
 	@Test
 	void postgreSqlEndsTheTransactionOfAPausedInstance() throws SQLException {
@@ -216,6 +256,18 @@ class RowTurnsIntegrationTests {
 				new AcquireCommand(KEY, "next", "shop", Duration.ofSeconds(2), false, 1, LockRequest.SHARED), false);
 		RowDecision decision = RowDecision.of(List.of(attempt), this.table.read(connect(), ID), LockTable.NOWHERE);
 		assertThat(new RowTurns(this.table).suit(decision)).isFalse();
+		assertThat(new RowTurns(this.table).needReservation(decision, 0)).isFalse();
+	}
+
+	@Test
+	void exclusiveLockIsOnlyReservedIfConflictsLast() throws SQLException {
+		start(Database.POSTGRESQL);
+		this.table.insertFree(connect(), KEY, ID);
+		Reading reading = this.table.read(connect(), ID);
+		Attempt attempt = new Attempt(new AcquireCommand(KEY, "next", "shop", LEASE, false), false);
+		RowDecision decision = RowDecision.of(List.of(attempt), reading, LockTable.NOWHERE);
+		assertThat(new RowTurns(this.table).needReservation(decision, reading.now() - 100_000)).isFalse();
+		assertThat(new RowTurns(this.table).needReservation(decision, reading.now() - 200_000)).isTrue();
 	}
 
 	@Test
