@@ -1375,7 +1375,11 @@ public interface dev.distributedlock.store.tck.HolderLookupContract extends dev.
   public default void timeOfHoldingGrowsIfItIsKnown();
 }
 
-public abstract class dev.distributedlock.store.tck.LockStoreContract implements dev.distributedlock.store.tck.BatchRenewalsContract,dev.distributedlock.store.tck.OverloadContract {
+public interface dev.distributedlock.store.tck.IdleTrafficContract extends dev.distributedlock.store.tck.RemoteSubject {
+  public default void idleInstanceReturnsToItsIdleTrafficAfterAnOutage();
+}
+
+public abstract class dev.distributedlock.store.tck.LockStoreContract implements dev.distributedlock.store.tck.BatchRenewalsContract,dev.distributedlock.store.tck.OverloadContract,dev.distributedlock.store.tck.ProgressContract,dev.distributedlock.store.tck.IdleTrafficContract {
   protected boolean grantsAlwaysToOne();
   public dev.distributedlock.store.tck.LockStoreContract();
   public void leaseLastsAlthoughItsInstanceHasGone();
@@ -1412,10 +1416,26 @@ public final class dev.distributedlock.store.tck.Pauses {
   public java.time.Duration timeWithout(long, long);
 }
 
+public interface dev.distributedlock.store.tck.ProgressContract extends dev.distributedlock.store.tck.RemoteSubject {
+  public default java.util.Set<dev.distributedlock.store.tck.ProgressLimit> statedLimits();
+  public default void busyKeysDoNotStarveFreeOnes();
+  public default void waitersAreServedBesideABusyRival();
+  public default void waitersAreServedFromFortyMillisecondsAway();
+  public default void waitersAreServedWithoutNotifications();
+}
+
+public final class dev.distributedlock.store.tck.ProgressLimit extends java.lang.Enum<dev.distributedlock.store.tck.ProgressLimit> {
+  public static dev.distributedlock.store.tck.ProgressLimit valueOf(java.lang.String);
+  public static dev.distributedlock.store.tck.ProgressLimit[] values();
+  public static final dev.distributedlock.store.tck.ProgressLimit DISTANT_WRITES;
+  public static final dev.distributedlock.store.tck.ProgressLimit NO_TURNS;
+}
+
 public abstract class dev.distributedlock.store.tck.RecordStoreContract extends dev.distributedlock.store.tck.LockStoreContract implements dev.distributedlock.store.tck.SharedQueueContract,dev.distributedlock.store.tck.SilentWaitersContract,dev.distributedlock.store.tck.HolderLookupContract,dev.distributedlock.store.tck.AdministrationContract,dev.distributedlock.store.tck.StoreProbeContract,dev.distributedlock.store.tck.LostRepliesContract {
   protected abstract dev.distributedlock.store.record.RecordStore open(int);
   protected abstract dev.distributedlock.store.record.RecordStore openUnreachable();
   protected dev.distributedlock.store.tck.LossyConnection<dev.distributedlock.store.record.RecordStore> openLossy();
+  protected final dev.distributedlock.store.LockStore lockStoreOn(dev.distributedlock.store.record.RecordStore);
   public dev.distributedlock.store.tck.RecordStoreContract();
   public final dev.distributedlock.store.LockStore otherInstance();
   public final dev.distributedlock.store.LockStore store();
@@ -1424,6 +1444,24 @@ public abstract class dev.distributedlock.store.tck.RecordStoreContract extends 
   public final dev.distributedlock.store.tck.LossyConnection<dev.distributedlock.store.LockStore> openLossyStore();
   public final dev.distributedlock.store.tck.LossyConnection<dev.distributedlock.store.record.RecordStore> openLossyRecords();
   public final dev.distributedlock.store.tck.StoreView storeView();
+  public java.util.Set<dev.distributedlock.store.tck.ProgressLimit> statedLimits();
+}
+
+public final class dev.distributedlock.store.tck.RemoteStore extends java.lang.Record implements java.lang.AutoCloseable {
+  public dev.distributedlock.store.LockStore store();
+  public dev.distributedlock.store.tck.RemoteStore(dev.distributedlock.store.LockStore, dev.distributedlock.store.tck.StoreNetwork, java.lang.Runnable);
+  public dev.distributedlock.store.tck.StoreNetwork network();
+  public final boolean equals(java.lang.Object);
+  public final int hashCode();
+  public final java.lang.String toString();
+  public java.lang.Runnable cleanup();
+  public void close();
+}
+
+public interface dev.distributedlock.store.tck.RemoteSubject extends dev.distributedlock.store.tck.StoreSubject {
+  public default dev.distributedlock.LockRequest request(dev.distributedlock.LockKey);
+  public default dev.distributedlock.engine.DefaultLockRegistry connect(dev.distributedlock.store.LockStore, java.lang.String);
+  public default dev.distributedlock.store.tck.RemoteStore openRemoteStore();
 }
 
 public interface dev.distributedlock.store.tck.SharedGrantsContract extends dev.distributedlock.store.tck.StoreSubject {
@@ -1460,6 +1498,13 @@ public interface dev.distributedlock.store.tck.SignalsContract extends dev.distr
 
 public interface dev.distributedlock.store.tck.SilentWaitersContract extends dev.distributedlock.store.tck.WaitQueueContract {
   public default void instanceThatNoLongerAsksHasAtMostOneTurnForAllItsWaiters();
+}
+
+public interface dev.distributedlock.store.tck.StoreNetwork {
+  public abstract long bytesSent();
+  public abstract void delay(java.time.Duration);
+  public abstract void disconnect();
+  public abstract void reconnect();
 }
 
 public interface dev.distributedlock.store.tck.StoreProbeContract extends dev.distributedlock.store.tck.StoreSubject {

@@ -29,7 +29,9 @@ import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.record.RecordStore;
 import dev.distributedlock.store.tck.LossyConnection;
 import dev.distributedlock.store.tck.RecordStoreContract;
+import dev.distributedlock.store.tck.RemoteStore;
 import dev.distributedlock.testsupport.CassandraServer;
+import dev.distributedlock.testsupport.ProxiedNetwork;
 import dev.distributedlock.testsupport.RecordLayoutContract;
 import dev.distributedlock.testsupport.TcpProxy;
 import org.awaitility.Awaitility;
@@ -92,6 +94,14 @@ class CassandraLockStoreIntegrationTests extends RecordStoreContract implements 
 		TcpProxy proxy = new TcpProxy(URI.create("cql://" + CassandraServer.SHARED.url()).getPort());
 		CqlSession proxied = Sessions.connect(List.of("127.0.0.1:" + proxy.port()), Sessions.KEYSPACE);
 		return proxy.lossy(new CassandraRecords(proxied, OPTIONS), proxied::close);
+	}
+
+	@Override
+	public RemoteStore openRemoteStore() {
+		ProxiedNetwork network = new ProxiedNetwork();
+		int port = network.route(URI.create("cql://" + CassandraServer.SHARED.url()).getPort());
+		CqlSession proxied = Sessions.connect(List.of("127.0.0.1:" + port), Sessions.KEYSPACE);
+		return network.connect(lockStoreOn(new CassandraRecords(proxied, OPTIONS)), proxied::close);
 	}
 
 	@Override

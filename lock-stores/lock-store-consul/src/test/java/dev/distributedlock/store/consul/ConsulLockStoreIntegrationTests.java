@@ -40,8 +40,10 @@ import dev.distributedlock.store.record.WaitingRoom.Visit;
 import dev.distributedlock.store.tck.BatchedWritesContract;
 import dev.distributedlock.store.tck.LossyConnection;
 import dev.distributedlock.store.tck.RecordStoreContract;
+import dev.distributedlock.store.tck.RemoteStore;
 import dev.distributedlock.store.tck.WaitingRoomContract;
 import dev.distributedlock.testsupport.ConsulServer;
+import dev.distributedlock.testsupport.ProxiedNetwork;
 import dev.distributedlock.testsupport.RecordLayoutContract;
 import dev.distributedlock.testsupport.TcpProxy;
 import org.awaitility.Awaitility;
@@ -81,6 +83,13 @@ class ConsulLockStoreIntegrationTests extends RecordStoreContract
 	protected LossyConnection<RecordStore> openLossy() {
 		TcpProxy proxy = new TcpProxy(URI.create(ConsulServer.SHARED.url()).getPort());
 		return proxy.lossy(open("http://127.0.0.1:" + proxy.port(), this.prefix), proxy::cut);
+	}
+
+	@Override
+	public RemoteStore openRemoteStore() {
+		ProxiedNetwork network = new ProxiedNetwork();
+		int port = network.route(URI.create(ConsulServer.SHARED.url()).getPort());
+		return network.connect(lockStoreOn(open("http://127.0.0.1:" + port, this.prefix)));
 	}
 
 	@Override

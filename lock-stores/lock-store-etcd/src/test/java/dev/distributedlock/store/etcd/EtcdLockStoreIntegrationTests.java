@@ -34,8 +34,10 @@ import dev.distributedlock.store.record.RecordStore.Swap;
 import dev.distributedlock.store.tck.BatchedWritesContract;
 import dev.distributedlock.store.tck.LossyConnection;
 import dev.distributedlock.store.tck.RecordStoreContract;
+import dev.distributedlock.store.tck.RemoteStore;
 import dev.distributedlock.store.tck.WaitingRoomContract;
 import dev.distributedlock.testsupport.EtcdServer;
+import dev.distributedlock.testsupport.ProxiedNetwork;
 import dev.distributedlock.testsupport.RecordLayoutContract;
 import dev.distributedlock.testsupport.TcpProxy;
 import io.etcd.jetcd.ByteSequence;
@@ -90,6 +92,14 @@ class EtcdLockStoreIntegrationTests extends RecordStoreContract
 		TcpProxy proxy = new TcpProxy(URI.create(EtcdServer.SHARED.url()).getPort());
 		Client client = Client.builder().endpoints("http://127.0.0.1:" + proxy.port()).build();
 		return proxy.lossy(new EtcdRecords(client, this.prefix), client::close);
+	}
+
+	@Override
+	public RemoteStore openRemoteStore() {
+		ProxiedNetwork network = new ProxiedNetwork();
+		int port = network.route(URI.create(EtcdServer.SHARED.url()).getPort());
+		Client client = Client.builder().endpoints("http://127.0.0.1:" + port).build();
+		return network.connect(lockStoreOn(new EtcdRecords(client, this.prefix)), client::close);
 	}
 
 	@Override

@@ -15,12 +15,14 @@
  */
 package dev.distributedlock.store.jdbc;
 
+import java.net.URI;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -38,11 +40,14 @@ import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.tck.AdministrationContract;
 import dev.distributedlock.store.tck.HolderLookupContract;
 import dev.distributedlock.store.tck.LockStoreContract;
+import dev.distributedlock.store.tck.RemoteStore;
 import dev.distributedlock.store.tck.SharedQueueContract;
 import dev.distributedlock.store.tck.SilentWaitersContract;
 import dev.distributedlock.store.tck.StoreProbeContract;
 import dev.distributedlock.store.tck.StoreView;
 import dev.distributedlock.testsupport.LaterFormatContract;
+import dev.distributedlock.testsupport.ProxiedNetwork;
+import dev.distributedlock.testsupport.TcpProxy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +65,8 @@ abstract class JdbcLockStoreContract extends LockStoreContract implements Shared
 
 	private final String table = Database.newTable();
 
+	private final Database database;
+
 	private final HikariDataSource dataSource;
 
 	private final HikariDataSource nowhere;
@@ -71,6 +78,7 @@ abstract class JdbcLockStoreContract extends LockStoreContract implements Shared
 	private final JdbcLockStore second;
 
 	JdbcLockStoreContract(Database database) {
+		this.database = database;
 		this.dialect = JdbcDialect.valueOf(database.name());
 		this.dataSource = database.pool(30);
 		this.nowhere = database.nowhere();
@@ -103,6 +111,20 @@ abstract class JdbcLockStoreContract extends LockStoreContract implements Shared
 	@Override
 	public LockStore otherInstance() {
 		return this.second;
+	}
+
+	@Override
+	public RemoteStore openRemoteStore() {
+		if (!Set.of(Database.POSTGRESQL, Database.MYSQL, Database.MARIADB).contains(this.database)) {
+			return super.openRemoteStore();
+		}
+		ProxiedNetwork network = new ProxiedNetwork();
+		URI server = URI.create(this.database.url().substring("jdbc:".length()));
+		int port = network.route(new TcpProxy(server.getHost(), server.getPort()));
+		String url = this.database.url().replace(server.getAuthority(), "127.0.0.1:" + port);
+		HikariDataSource pool = this.database.pool(10, (config) -> config.setJdbcUrl(url));
+		// Three workers are what a store borrows from a pool of ten.
+		return network.connect(new JdbcLockStore(pool, options().workers(3).build()), pool::close);
 	}
 
 	@Override

@@ -26,7 +26,9 @@ import java.util.regex.Pattern;
 import dev.distributedlock.store.record.RecordStore;
 import dev.distributedlock.store.tck.LossyConnection;
 import dev.distributedlock.store.tck.RecordStoreContract;
+import dev.distributedlock.store.tck.RemoteStore;
 import dev.distributedlock.testsupport.KubernetesServer;
+import dev.distributedlock.testsupport.ProxiedNetwork;
 import dev.distributedlock.testsupport.RecordLayoutContract;
 import dev.distributedlock.testsupport.TcpProxy;
 import org.junit.jupiter.api.BeforeAll;
@@ -69,6 +71,12 @@ class KubernetesLockStoreIntegrationTests extends RecordStoreContract implements
 	protected LossyConnection<RecordStore> openLossy() {
 		TcpProxy proxy = new TcpProxy(port);
 		return proxy.lossy(account.records(proxy.port(), this.prefix), proxy::cut);
+	}
+
+	@Override
+	public RemoteStore openRemoteStore() {
+		ProxiedNetwork network = new ProxiedNetwork();
+		return network.connect(lockStoreOn(account.records(network.route(port), this.prefix)));
 	}
 
 	@Override

@@ -54,8 +54,10 @@ import dev.distributedlock.store.record.WaitingRoom.Visit;
 import dev.distributedlock.store.tck.BatchedWritesContract;
 import dev.distributedlock.store.tck.LossyConnection;
 import dev.distributedlock.store.tck.RecordStoreContract;
+import dev.distributedlock.store.tck.RemoteStore;
 import dev.distributedlock.store.tck.WaitingRoomContract;
 import dev.distributedlock.testsupport.MongoServer;
+import dev.distributedlock.testsupport.ProxiedNetwork;
 import dev.distributedlock.testsupport.RecordLayoutContract;
 import dev.distributedlock.testsupport.TcpProxy;
 import org.awaitility.Awaitility;
@@ -121,6 +123,17 @@ class MongoLockStoreIntegrationTests extends RecordStoreContract
 			.create("mongodb://127.0.0.1:" + proxy.port() + "/?directConnection=true&retryWrites=true");
 		return proxy.lossy(new MongoRecords(retrying.getDatabase("contract"), COLLECTION, awaitTimeout()),
 				retrying::close);
+	}
+
+	@Override
+	public RemoteStore openRemoteStore() {
+		ProxiedNetwork network = new ProxiedNetwork();
+		int port = network
+			.route(new ServerAddress(new ConnectionString(MongoServer.SHARED.url()).getHosts().get(0)).getPort());
+		MongoClient proxied = MongoClients.create("mongodb://127.0.0.1:" + port + "/?directConnection=true");
+		return network.connect(
+				lockStoreOn(new MongoRecords(proxied.getDatabase("contract"), COLLECTION, awaitTimeout())),
+				proxied::close);
 	}
 
 	@Override

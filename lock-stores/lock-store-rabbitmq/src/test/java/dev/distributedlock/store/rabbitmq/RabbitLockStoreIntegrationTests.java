@@ -15,16 +15,20 @@
  */
 package dev.distributedlock.store.rabbitmq;
 
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
+import com.rabbitmq.stream.Address;
 import com.rabbitmq.stream.Environment;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.log.ReplicatedLog;
 import dev.distributedlock.store.tck.LogLockStoreContract;
+import dev.distributedlock.store.tck.RemoteStore;
 import dev.distributedlock.testsupport.LogVersionContract;
+import dev.distributedlock.testsupport.ProxiedNetwork;
 import dev.distributedlock.testsupport.RabbitServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -88,6 +92,14 @@ class RabbitLockStoreIntegrationTests extends LogLockStoreContract implements Lo
 	@Override
 	public LockStore otherInstance() {
 		return INSTANCES.get(1);
+	}
+
+	@Override
+	public RemoteStore openRemoteStore() {
+		ProxiedNetwork network = new ProxiedNetwork();
+		Address proxy = new Address("127.0.0.1", network.route(URI.create(RabbitServer.SHARED.url()).getPort()));
+		return network.connect(new RabbitLockStore(
+				Environment.builder().uri(RabbitServer.SHARED.url()).addressResolver((advertised) -> proxy), OPTIONS));
 	}
 
 	@Override

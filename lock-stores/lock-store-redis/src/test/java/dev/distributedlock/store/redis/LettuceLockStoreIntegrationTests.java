@@ -20,7 +20,9 @@ import java.time.Duration;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.tck.LossyConnection;
 import dev.distributedlock.store.tck.LostRepliesContract;
+import dev.distributedlock.store.tck.RemoteStore;
 import dev.distributedlock.store.tck.SilentWaitersContract;
+import dev.distributedlock.testsupport.ProxiedNetwork;
 import dev.distributedlock.testsupport.RedisServer;
 import dev.distributedlock.testsupport.RedisVersion;
 import dev.distributedlock.testsupport.TcpProxy;
@@ -60,6 +62,13 @@ class LettuceLockStoreIntegrationTests extends RedissonLockStoreContract
 		TcpProxy proxy = new TcpProxy(uri.getPort());
 		return proxy.lossy(new LettuceLockStore(client, RedisURI.create("127.0.0.1", proxy.port()), prefix()),
 				proxy::cut);
+	}
+
+	@Override
+	public RemoteStore openRemoteStore() {
+		ProxiedNetwork network = new ProxiedNetwork();
+		return network.connect(
+				new LettuceLockStore(client, RedisURI.create("127.0.0.1", network.route(uri.getPort())), prefix()));
 	}
 
 	@BeforeAll

@@ -18,6 +18,8 @@ package dev.distributedlock.store.redis;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.tck.LossyConnection;
 import dev.distributedlock.store.tck.LostRepliesContract;
+import dev.distributedlock.store.tck.RemoteStore;
+import dev.distributedlock.testsupport.ProxiedNetwork;
 import dev.distributedlock.testsupport.RedisServer;
 import dev.distributedlock.testsupport.RedisVersion;
 import dev.distributedlock.testsupport.TcpProxy;
@@ -45,6 +47,16 @@ class Redis7LockStoreIntegrationTests extends RedissonLockStoreContract implemen
 		RedissonClient client = Clients.connect(server,
 				(config) -> config.useSingleServer().setAddress("redis://127.0.0.1:" + proxy.port()).setTimeout(5_000));
 		return proxy.lossy(new RedissonLockStore(client, prefix()), client::shutdown);
+	}
+
+	@Override
+	public RemoteStore openRemoteStore() {
+		ProxiedNetwork network = new ProxiedNetwork();
+		RedisServer server = stand.servers().get(0);
+		String address = "redis://127.0.0.1:" + network.route(server.port());
+		RedissonClient client = Clients.connect(server,
+				(config) -> config.useSingleServer().setAddress(address).setTimeout(5_000));
+		return network.connect(new RedissonLockStore(client, prefix()), client::shutdown);
 	}
 
 	@BeforeAll

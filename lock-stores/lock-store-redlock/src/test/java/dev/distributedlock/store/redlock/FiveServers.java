@@ -47,21 +47,21 @@ final class FiveServers implements AutoCloseable {
 
 	/** Connects an application instance, with a client for each server. */
 	List<RedissonClient> connect() {
-		List<RedissonClient> connected = this.servers.stream().map(FiveServers::connect).toList();
-		this.clients.addAll(connected);
-		return connected;
+		return this.servers.stream().map((server) -> connect(server.url())).toList();
 	}
 
-	private static RedissonClient connect(RedisServer server) {
+	RedissonClient connect(String url) {
 		Config config = new Config();
 		config.setThreads(2).setNettyThreads(2);
 		config.useSingleServer()
-			.setAddress(server.url())
+			.setAddress(url)
 			.setConnectionMinimumIdleSize(1)
 			.setConnectionPoolSize(4)
 			.setTimeout(10_000)
 			.setConnectTimeout(10_000);
-		return Redisson.create(config);
+		RedissonClient client = Redisson.create(config);
+		this.clients.add(client);
+		return client;
 	}
 
 	/** Returns the store of each client, over keys with a prefix. */

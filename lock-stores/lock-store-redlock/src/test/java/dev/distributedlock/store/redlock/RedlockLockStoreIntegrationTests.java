@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -38,10 +39,13 @@ import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.store.redlock.RedlockLockStore.Member;
 import dev.distributedlock.store.tck.HolderLookupContract;
 import dev.distributedlock.store.tck.LockStoreContract;
+import dev.distributedlock.store.tck.ProgressLimit;
+import dev.distributedlock.store.tck.RemoteStore;
 import dev.distributedlock.store.tck.SharedGrantsContract;
 import dev.distributedlock.store.tck.StoreProbeContract;
 import dev.distributedlock.store.tck.StoreView;
 import dev.distributedlock.testsupport.LaterFormatContract;
+import dev.distributedlock.testsupport.ProxiedNetwork;
 import dev.distributedlock.testsupport.RedisKeys;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -120,6 +124,21 @@ class RedlockLockStoreIntegrationTests extends LockStoreContract
 	@Override
 	public LockStore otherInstance() {
 		return this.second;
+	}
+
+	@Override
+	public RemoteStore openRemoteStore() {
+		ProxiedNetwork network = new ProxiedNetwork();
+		List<RedissonClient> clients = new ArrayList<>(secondClients);
+		RUNNING.forEach((server) -> clients.set(server,
+				servers.connect("redis://127.0.0.1:" + network.route(servers.get(server).port()))));
+		return network.connect(open(clients),
+				() -> RUNNING.forEach((server) -> clients.get(server).shutdown(0, 1, TimeUnit.SECONDS)));
+	}
+
+	@Override
+	public Set<ProgressLimit> statedLimits() {
+		return Set.of(ProgressLimit.NO_TURNS);
 	}
 
 	@Override

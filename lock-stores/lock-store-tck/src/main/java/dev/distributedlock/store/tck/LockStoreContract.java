@@ -51,7 +51,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that apply to every lock store. They run in real time, because the server's clock
  * is part of the test.
  */
-public abstract class LockStoreContract implements BatchRenewalsContract, OverloadContract {
+public abstract class LockStoreContract
+		implements BatchRenewalsContract, OverloadContract, ProgressContract, IdleTrafficContract {
 
 	private static final Map<StoreFeature, Class<?>> CONTRACTS = Map.of(StoreFeature.QUEUE, WaitQueueContract.class,
 			StoreFeature.SIGNALS, SignalsContract.class, StoreFeature.LOSSES, LossContract.class, StoreFeature.SHARED,

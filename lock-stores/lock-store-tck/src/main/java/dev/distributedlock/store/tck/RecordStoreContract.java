@@ -107,6 +107,21 @@ public abstract class RecordStoreContract extends LockStoreContract implements S
 		return openLossy();
 	}
 
+	/**
+	 * Creates a lock store with the settings of this contract, for
+	 * {@link #openRemoteStore()}.
+	 * @param records its records, which it closes
+	 * @return the lock store
+	 */
+	protected final LockStore lockStoreOn(RecordStore records) {
+		return store(records, awaitTimeout());
+	}
+
+	@Override
+	public Set<ProgressLimit> statedLimits() {
+		return Set.of(ProgressLimit.DISTANT_WRITES);
+	}
+
 	@BeforeEach
 	final void openStores() {
 		this.first = store(open(0), awaitTimeout());

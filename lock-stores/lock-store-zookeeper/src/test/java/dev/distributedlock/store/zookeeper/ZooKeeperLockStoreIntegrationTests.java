@@ -29,7 +29,9 @@ import dev.distributedlock.store.record.RecordStore;
 import dev.distributedlock.store.tck.BatchedWritesContract;
 import dev.distributedlock.store.tck.LossyConnection;
 import dev.distributedlock.store.tck.RecordStoreContract;
+import dev.distributedlock.store.tck.RemoteStore;
 import dev.distributedlock.store.tck.WaitingRoomContract;
+import dev.distributedlock.testsupport.ProxiedNetwork;
 import dev.distributedlock.testsupport.RecordLayoutContract;
 import dev.distributedlock.testsupport.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;
@@ -86,6 +88,13 @@ class ZooKeeperLockStoreIntegrationTests extends RecordStoreContract
 		TcpProxy proxy = new TcpProxy(server.getPort());
 		CuratorFramework client = ZooKeeperServers.client("127.0.0.1:" + proxy.port(), 10_000);
 		return proxy.lossy(new ZooKeeperRecords(client, this.prefix), client::close);
+	}
+
+	@Override
+	public RemoteStore openRemoteStore() {
+		ProxiedNetwork network = new ProxiedNetwork();
+		CuratorFramework client = ZooKeeperServers.client("127.0.0.1:" + network.route(server.getPort()), 10_000);
+		return network.connect(lockStoreOn(new ZooKeeperRecords(client, this.prefix)), client::close);
 	}
 
 	@Override

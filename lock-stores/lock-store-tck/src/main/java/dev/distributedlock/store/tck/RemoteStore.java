@@ -1,0 +1,34 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.store.tck;
+
+import dev.distributedlock.store.LockStore;
+
+/**
+ * A lock store with a client of its own, whose network the test controls.
+ *
+ * @param store the lock store, which has the same data as the store under test
+ * @param network the network, which carries no other instance's traffic
+ * @param cleanup closes the store, its client and the network
+ */
+public record RemoteStore(LockStore store, StoreNetwork network, Runnable cleanup) implements AutoCloseable {
+
+	@Override
+	public void close() {
+		this.cleanup.run();
+	}
+
+}
