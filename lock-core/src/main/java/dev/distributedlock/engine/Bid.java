@@ -292,7 +292,7 @@ final class Bid implements AdmissionControl.Turn {
 			else if (result instanceof Denied denial) {
 				this.denied = true;
 				this.holder = denial.holder();
-				retry(backoff().afterDenial(denial.holder()), now, effects);
+				retry(pauseAfterDenial(now), now, effects);
 			}
 			else if (failure == null) {
 				this.stored = true;
@@ -303,6 +303,12 @@ final class Bid implements AdmissionControl.Turn {
 				retry(backoff().afterFailure(), now, effects);
 			}
 		}
+	}
+
+	private long pauseAfterDenial(long now) {
+		long pause = backoff().afterDenial(this.holder);
+		boolean inQueue = this.policy.queues && this.command.waiting();
+		return inQueue ? this.policy.fastPolling.schedule(pause, this.holder, now) : pause;
 	}
 
 	private Backoff backoff() {

@@ -107,7 +107,7 @@ final class Engine implements LockFactory {
 		this.pendingReleases = new PendingReleases(this.locks, this.admission, gateway, this.heartbeat, this.runner,
 				time, policy.timeout, rejections);
 		StoreListener messages = new StoreEventHandler(this.locks, this.owners, this.pendingReleases, this.runner,
-				time);
+				policy.fastPolling, time);
 		this.sender = new CommandSender(gateway, this.admission, messages);
 		this.maintenance = new LockMaintenance(this.locks, this.pendingReleases, this.admission, this.sender, gateway,
 				messages, this.runner, listeners, this.overdue);

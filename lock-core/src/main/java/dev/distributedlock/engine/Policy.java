@@ -25,7 +25,7 @@ import dev.distributedlock.store.StoreTraits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules shared by all locks of a registry. Immutable.
+ * The rules shared by all locks of a registry. Thread-safe.
  */
 final class Policy {
 
@@ -44,6 +44,8 @@ final class Policy {
 
 	/** Whether the candidates of an election poll, instead of joining the queue. */
 	final boolean standbysPoll;
+
+	final FastPolling fastPolling = new FastPolling();
 
 	private final boolean signals;
 

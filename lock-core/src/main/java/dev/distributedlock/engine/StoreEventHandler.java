@@ -36,19 +36,23 @@ final class StoreEventHandler implements StoreListener {
 
 	private final EffectRunner runner;
 
+	private final FastPolling fastPolling;
+
 	private final Timeline time;
 
 	StoreEventHandler(LockTable locks, OwnerIds owners, PendingReleases pendingReleases, EffectRunner runner,
-			Timeline time) {
+			FastPolling fastPolling, Timeline time) {
 		this.locks = locks;
 		this.owners = owners;
 		this.pendingReleases = pendingReleases;
 		this.runner = runner;
+		this.fastPolling = fastPolling;
 		this.time = time;
 	}
 
 	@Override
 	public void granted(StoreListener.Grant message) {
+		this.fastPolling.onMessage();
 		// Several registries may share one store instance.
 		if (!this.owners.isOwn(message.owner())) {
 			return;
@@ -75,6 +79,7 @@ final class StoreEventHandler implements StoreListener {
 
 	@Override
 	public void resumed() {
+		this.fastPolling.onMessage();
 		this.locks.all().forEach((lock) -> lock.dispatch(lock::wake));
 	}
 

@@ -27,8 +27,8 @@
  * <li>Calls with several locks: {@code BatchPlanner}, {@code Batch},
  * {@code AdaptiveBatchSize}.
  * <li>The state of a key: {@code LockTable}, {@code LocalLock}, {@code Waiter},
- * {@code WaitOutcome}, {@code Bid}, {@code Backoff}, {@code Grant}, {@code HandOver},
- * {@code CriticalSection}, {@code EffectRunner}.
+ * {@code WaitOutcome}, {@code Bid}, {@code Backoff}, {@code FastPolling}, {@code Grant},
+ * {@code HandOver}, {@code CriticalSection}, {@code EffectRunner}.
  * <li>The store's side: {@code AdmissionControl}, {@code CommandSender},
  * {@code StoreGateway}, {@code StoreEventHandler}, {@code OutageTracker}.
  * <li>Background work: {@code Heartbeat}, {@code LockMaintenance}, {@code LeaseRenewer},

@@ -92,6 +92,8 @@ final class FaultyStore extends DelegatingLockStore {
 
 	private boolean dropSignals;
 
+	private volatile boolean refuseSubscriptions;
+
 	private boolean holdSignalsBack;
 
 	FaultyStore(InMemoryLockStore store) {
@@ -111,6 +113,10 @@ final class FaultyStore extends DelegatingLockStore {
 
 	synchronized void heal() {
 		this.always.clear();
+	}
+
+	void refuseSubscriptions() {
+		this.refuseSubscriptions = true;
 	}
 
 	synchronized void dropSignals() {
@@ -199,6 +205,10 @@ final class FaultyStore extends DelegatingLockStore {
 
 	@Override
 	public Subscription subscribe(StoreListener listener) {
+		if (this.refuseSubscriptions) {
+			return () -> {
+			};
+		}
 		this.listeners.add(listener);
 		return delegate().subscribe(new StoreListener() {
 

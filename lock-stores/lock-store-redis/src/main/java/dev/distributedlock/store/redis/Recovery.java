@@ -121,8 +121,19 @@ final class Recovery {
 
 	/** Adds a listener for messages, of which it gets only those that are safe to use. */
 	Subscription subscribe(StoreListener listener) {
-		Subscription messages = this.transport.subscribe(new Messages(listener));
-		Subscription ends = this.listeners.add(listener);
+		Messages filter = new Messages(listener);
+		Subscription messages = this.transport.subscribe(filter);
+		Subscription ends = this.listeners.add(new StoreListener() {
+
+			@Override
+			public void resumed() {
+				// Otherwise the engine would expect messages, and poll too seldom.
+				if (filter.subscribed) {
+					listener.resumed();
+				}
+			}
+
+		});
 		return () -> {
 			ends.close();
 			messages.close();
@@ -243,6 +254,8 @@ final class Recovery {
 
 		private final StoreListener listener;
 
+		private volatile boolean subscribed;
+
 		Messages(StoreListener listener) {
 			this.listener = listener;
 		}
@@ -270,6 +283,7 @@ final class Recovery {
 
 		@Override
 		public void resumed() {
+			this.subscribed = true;
 			this.listener.resumed();
 		}
 
