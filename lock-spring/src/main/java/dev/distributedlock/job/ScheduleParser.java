@@ -16,7 +16,7 @@
 package dev.distributedlock.job;
 
 import java.lang.reflect.Method;
-import java.time.Clock;
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +65,7 @@ public final class ScheduleParser implements JobSchedules {
 
 	private final ConfigurableListableBeanFactory beans;
 
-	private final SchedulerClocks clocks;
+	private final SchedulerZones zones;
 
 	private final List<ConfigurableApplicationContext> children = new CopyOnWriteArrayList<>();
 
@@ -74,11 +74,11 @@ public final class ScheduleParser implements JobSchedules {
 	/**
 	 * Creates a parser.
 	 * @param beans resolves placeholders and expressions, and provides Spring's tasks
-	 * @param clocks provides the zones of cron expressions that have none
+	 * @param zones provides the zones of cron expressions that have none
 	 */
-	public ScheduleParser(ConfigurableListableBeanFactory beans, SchedulerClocks clocks) {
+	public ScheduleParser(ConfigurableListableBeanFactory beans, SchedulerZones zones) {
 		this.beans = beans;
-		this.clocks = clocks;
+		this.zones = zones;
 	}
 
 	@Override
@@ -184,9 +184,9 @@ public final class ScheduleParser implements JobSchedules {
 	}
 
 	private Task inZoneOfScheduler(CronTask task, DeclarationSite job, String qualifier) {
-		Supplier<Clock> ofChild = SingletonSupplier.of(() -> SchedulerClocks.ofChild(factoryOf(job), qualifier));
+		Supplier<ZoneId> ofChild = SingletonSupplier.of(() -> SchedulerZones.ofChild(factoryOf(job), qualifier));
 		return new CronTask(task.getRunnable(), new ZonedTrigger(task.getExpression(),
-				() -> this.beans.equals(factoryOf(job)) ? this.clocks.of(qualifier) : ofChild.get()));
+				() -> this.beans.equals(factoryOf(job)) ? this.zones.of(qualifier) : ofChild.get()));
 	}
 
 	private record Parsed(Declared result, Set<String> scheduled) {

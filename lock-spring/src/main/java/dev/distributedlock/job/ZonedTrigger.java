@@ -15,8 +15,8 @@
  */
 package dev.distributedlock.job;
 
-import java.time.Clock;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -31,16 +31,16 @@ import org.springframework.scheduling.support.SimpleTriggerContext;
  */
 final class ZonedTrigger extends CronTrigger {
 
-	private final Supplier<Clock> clock;
+	private final Supplier<ZoneId> zone;
 
-	ZonedTrigger(String expression, Supplier<Clock> clock) {
+	ZonedTrigger(String expression, Supplier<ZoneId> zone) {
 		super(expression);
-		this.clock = clock;
+		this.zone = zone;
 	}
 
 	@Override
 	public @Nullable Instant nextExecution(TriggerContext times) {
-		SimpleTriggerContext context = new SimpleTriggerContext(this.clock.get());
+		SimpleTriggerContext context = new SimpleTriggerContext(times.getClock().withZone(this.zone.get()));
 		context.update(times.lastScheduledExecution(), times.lastActualExecution(), times.lastCompletion());
 		return super.nextExecution(context);
 	}

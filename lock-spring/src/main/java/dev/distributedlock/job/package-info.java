@@ -18,7 +18,7 @@
  *
  * <pre>
  * JobLocks        the jobs of an application
- * ScheduleParser  finds their schedules, and SchedulerClocks their time zones
+ * ScheduleParser  finds their schedules, and SchedulerZones their time zones
  * Job             the identity and schedule of one job; JobOptions has its options
  * Caller          distinguishes a scheduled call from a manual one
  * JobRun          one call: claims the run, and runs the method under the job's lock

@@ -171,11 +171,11 @@ final class ApplicationSimulation {
 				.ticker(this.time)
 				.build();
 			LockedMethodSource methods = new LockedMethodSource(this.context.getEnvironment(), this.context);
-			SchedulerClocks clocks = new SchedulerClocks();
+			SchedulerZones clocks = new SchedulerZones();
 			JobLocks jobs = new JobLocks(new ScheduleParser(this.context.getBeanFactory(), clocks), this.clock,
 					() -> settings, () -> StoreTraits.PLAIN);
 			new JobMetrics(jobs).bindTo(this.meters);
-			this.context.registerBean(SchedulerClocks.class, () -> clocks);
+			this.context.registerBean(SchedulerZones.class, () -> clocks);
 			this.context.registerBean(JobLocks.class, () -> jobs);
 			this.context.registerBean(DistributedLockAdvisor.class, () -> new DistributedLockAdvisor(methods,
 					() -> registry, () -> LockTransactions.NONE, () -> null, () -> jobs, null, 0));

@@ -18,7 +18,7 @@ package dev.distributedlock.job;
 import java.time.Clock;
 import java.time.ZoneId;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -32,10 +32,10 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.config.TaskSchedulerRouter;
 
 /**
- * Finds the clock of the scheduler that runs a job. Its zone is that of a cron expression
- * without one. Thread-safe.
+ * Finds the time zone of the scheduler that runs a job, which is that of a cron
+ * expression without one. Thread-safe.
  */
-public final class SchedulerClocks implements SchedulingConfigurer {
+public final class SchedulerZones implements SchedulingConfigurer {
 
 	/*-
 	 * The scheduler may be no bean, and Spring's router does not report the clock of the one
@@ -43,7 +43,7 @@ public final class SchedulerClocks implements SchedulingConfigurer {
 	 * task with the job's qualifier, whose trigger notes the clock and has no execution time.
 	 */
 
-	private final Map<Route, Clock> clocks = new ConcurrentHashMap<>();
+	private final Map<Route, ZoneId> zones = new ConcurrentHashMap<>();
 
 	private volatile @Nullable ScheduledTaskRegistrar registrar;
 
@@ -54,30 +54,30 @@ public final class SchedulerClocks implements SchedulingConfigurer {
 	}
 
 	/**
-	 * Returns the clock of a scheduler, or the system's until scheduling has started.
+	 * Returns the zone of a scheduler, or the system's until scheduling has started.
 	 * @param qualifier the {@code scheduler} of {@code @Scheduled}
 	 */
-	Clock of(String qualifier) {
+	ZoneId of(String qualifier) {
 		ScheduledTaskRegistrar registrar = this.registrar;
 		TaskScheduler scheduler = (registrar != null) ? registrar.getScheduler() : null;
 		if (scheduler == null) {
-			return systemClock();
+			return ZoneId.systemDefault();
 		}
 		Route route = new Route(scheduler, qualifier);
-		Clock clock = this.clocks.get(route);
-		if (clock == null) {
+		ZoneId zone = this.zones.get(route);
+		if (zone == null) {
 			// Outside the map's lock, because the scheduler may be a lazy bean.
-			clock = ask(scheduler, qualifier);
-			this.clocks.put(route, clock);
+			zone = ask(scheduler, qualifier);
+			this.zones.put(route, zone);
 		}
-		return clock;
+		return zone;
 	}
 
 	/**
-	 * Looks up the clock of a scheduler bean of a child context, which does not call the
+	 * Looks up the zone of a scheduler bean of a child context, which does not call the
 	 * configurers of its parent.
 	 */
-	static Clock ofChild(BeanFactory child, String qualifier) {
+	static ZoneId ofChild(BeanFactory child, String qualifier) {
 		TaskSchedulerRouter router = new TaskSchedulerRouter();
 		router.setBeanFactory(child);
 		try {
@@ -89,7 +89,7 @@ public final class SchedulerClocks implements SchedulingConfigurer {
 	}
 
 	/** Asks a scheduler, which runs nothing as a result. */
-	private static Clock ask(TaskScheduler scheduler, String qualifier) {
+	private static ZoneId ask(TaskScheduler scheduler, String qualifier) {
 		AtomicReference<@Nullable Clock> given = new AtomicReference<>();
 		try {
 			var ignored = scheduler.schedule(new Question(qualifier), (context) -> {
@@ -101,20 +101,23 @@ public final class SchedulerClocks implements SchedulingConfigurer {
 			// A custom scheduler may accept only some tasks or triggers.
 			Job.logger.debug("The scheduler has rejected a task without an execution time", ex);
 		}
-		Clock clock = given.get();
 		// A mock has no clock at all.
-		return (clock != null) ? clock
-				: Objects.requireNonNullElseGet(scheduler.getClock(), SchedulerClocks::systemClock);
-	}
-
-	private static Clock systemClock() {
-		return Clock.system(ZoneId.systemDefault());
+		return Optional.ofNullable(given.get())
+			.or(() -> Optional.ofNullable(scheduler.getClock()))
+			.map(Clock::getZone)
+			.orElseGet(ZoneId::systemDefault);
 	}
 
 	private record Route(TaskScheduler scheduler, String qualifier) {
 	}
 
-	private record Question(String qualifier) implements SchedulingAwareRunnable {
+	private static final class Question implements SchedulingAwareRunnable {
+
+		private final String qualifier;
+
+		Question(String qualifier) {
+			this.qualifier = qualifier;
+		}
 
 		@Override
 		public String getQualifier() {
