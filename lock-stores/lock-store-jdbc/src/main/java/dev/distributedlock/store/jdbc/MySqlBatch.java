@@ -153,8 +153,10 @@ final class MySqlBatch implements BatchStatements {
 				ids.remove(decision.id());
 			}
 		}
-		if (ids.size() < written) {
-			// Some of the written rows have been changed again.
+		// A write that only raises the version may have been that of another instance.
+		long own = decisions.stream().filter((one) -> ids.contains(one.id()) && one.lock.isChanged()).count();
+		if (own < written) {
+			// Some of the written rows may have been changed again.
 			decisions.forEach(RowDecision::markDoubtful);
 		}
 		return ids;

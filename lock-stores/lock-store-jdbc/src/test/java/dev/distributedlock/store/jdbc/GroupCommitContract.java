@@ -199,6 +199,16 @@ abstract class GroupCommitContract {
 			.containsExactlyInAnyOrder("orders:0", "orders:1", "orders:2");
 	}
 
+	/** A release by an owner that holds nothing changes only the version of the row. */
+	@Test
+	void partlyWrittenReleaseReportsNoLossIfAnotherInstanceHasMadeTheSameWrite() {
+		refused(this::acquire);
+		Database.await(this.other.release(key(1), "mine"));
+		this.before.put(WRITE, () -> Database.await(this.other.release(key(1), "theirs")));
+		this.before.put(WRITE + 1, () -> take(2, /* waiting= */ true));
+		assertThat(refused(this::release)).containsExactly(1);
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "false,false", "false,true", "true,false", "true,true" })
 	void tokenRisesAlthoughTheLockIsUsedAndPurgedBetweenReadAndWrite(boolean existed, boolean recreated) {
