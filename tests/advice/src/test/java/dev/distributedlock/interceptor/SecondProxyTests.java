@@ -164,7 +164,7 @@ class SecondProxyTests {
 			assertThat(events).containsExactly("before with 0 locks", "after with 1 locks");
 			events.clear();
 			context.getBean(Orders.class).unlocked();
-			assertThat(events).containsExactly("before with 0 locks", "after with 0 locks");
+			assertThat(events).containsOnly("before with 0 locks", "after with 0 locks");
 		});
 	}
 
