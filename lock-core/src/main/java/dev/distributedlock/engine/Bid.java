@@ -412,10 +412,15 @@ final class Bid implements AdmissionControl.Turn {
 		if (this.lock.pendingBid == this && attempted == this.attempt) {
 			this.attempt = null;
 			this.lock.pendingBid = null;
-			giveUp(now, effects);
-			// Such a caller has its own line, which is tied to this owner id.
-			if (this.creator.call.bypassesLocalQueue() && this.creator.isInLine()) {
-				this.lock.decide(this.creator, new WaitOutcome.Expired(), effects);
+			try {
+				giveUp(now, effects);
+			}
+			finally {
+				// Such a caller has its own line, which is tied to this owner id. Even
+				// after an Error, it must not use an id that is being released.
+				if (this.creator.call.bypassesLocalQueue() && this.creator.isInLine()) {
+					this.lock.decide(this.creator, new WaitOutcome.Expired(), effects);
+				}
 			}
 		}
 	}

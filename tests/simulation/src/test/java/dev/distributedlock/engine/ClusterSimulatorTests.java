@@ -73,6 +73,11 @@ class ClusterSimulatorTests {
 	}
 
 	@Test
+	void errorAfterAnEndedOfferDoesNotReuseTheOwner() throws Exception {
+		simulateErrors(LongStream.of(4979));
+	}
+
+	@Test
 	void guaranteesHoldWhileCommandsWaitForAdmission() throws Exception {
 		simulateAdmission(1_000_000, 60);
 	}
