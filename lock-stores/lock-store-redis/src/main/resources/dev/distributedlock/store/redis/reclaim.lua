@@ -32,7 +32,9 @@ local function reclaim(lock, counter, owner, first, last, lease, instance, maxHo
 			return 0
 		end
 	end
-	if not recovering or heldAt == '' then
+	-- A repeated claim may arrive after a renewal, and must not shorten the lease.
+	local repeated = present and string.match(record, '^[^\n]*\n%d+\n%d+\n(%d+)\n') == recovering
+	if repeated or not recovering or heldAt == '' then
 		-- A snapshot may have the grant, but not its last renewal.
 		if present and single then
 			lastAtLeast(lease)

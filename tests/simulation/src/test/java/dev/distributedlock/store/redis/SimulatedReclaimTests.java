@@ -59,6 +59,28 @@ class SimulatedReclaimTests extends RecoveryScenario {
 		assertThat(outcomes(this.first)).containsExactly(RecoveryOutcome.COMPLETE);
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2 })
+	void delayedClaimDoesNotShortenARenewedLease(int permits) {
+		Acquired held = acquire(this.first, waiting("a", permits));
+		List<ScriptCall> calls = new ArrayList<>();
+		this.first.interceptor = (call) -> {
+			calls.add(call);
+			return call;
+		};
+		restart(this.first);
+		run(1_000);
+		assertThat(await(this.first.store.renew(KEY, "a", held.token(), Duration.ofHours(1)))).isTrue();
+		ScriptCall claim = calls.stream()
+			.filter((call) -> call.script() == LockScript.RECLAIM)
+			.findFirst()
+			.orElseThrow();
+		this.first.send(new ScriptCall(claim.script(), claim.keys(), claim.arguments(), (reply, failure) -> {
+		}));
+		run(10);
+		assertThat(await(this.first.store.holder(KEY)).orElseThrow().remaining()).isGreaterThan(Duration.ofMinutes(59));
+	}
+
 	@Test
 	void releaseDuringARecoveryGrantsNothingToTheQueue() {
 		List<String> offers = offers(this.second);
