@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-import dev.distributedlock.internal.call.DecoratedCalls;
+import dev.distributedlock.internal.call.DecoratedRegistry;
 import dev.distributedlock.internal.call.LockSequence;
 
 /**
@@ -141,7 +141,7 @@ public interface LockRegistry {
 	 * @return the lease, as for {@link #acquire(LockRequest)}
 	 */
 	default LockLease acquire(LockRequest request, Duration waitLimit) {
-		return DecoratedCalls.within(waitLimit,
+		return DecoratedRegistry.within(waitLimit,
 				() -> acquire(request.withOptions(request.options().withWaitLimit(waitLimit))));
 	}
 
@@ -153,7 +153,7 @@ public interface LockRegistry {
 	 * @return a stage, as for {@link #acquireAsync(LockRequest)}
 	 */
 	default CompletionStage<LockLease> acquireAsync(LockRequest request, Duration waitLimit) {
-		return DecoratedCalls.within(waitLimit,
+		return DecoratedRegistry.within(waitLimit,
 				() -> acquireAsync(request.withOptions(request.options().withWaitLimit(waitLimit))));
 	}
 

@@ -35,7 +35,7 @@ import dev.distributedlock.engine.WaitOutcome.Granted;
 import dev.distributedlock.engine.WaitOutcome.Rejected;
 import dev.distributedlock.engine.WaitOutcome.Turn;
 import dev.distributedlock.internal.call.CallContext;
-import dev.distributedlock.internal.call.DecoratedCalls;
+import dev.distributedlock.internal.call.DecoratedRegistry;
 import dev.distributedlock.internal.call.HeldLeases;
 import dev.distributedlock.internal.call.LeaseAccess;
 import dev.distributedlock.internal.call.LockBatches;
@@ -342,7 +342,7 @@ final class Acquirer implements LockBatches.Factory {
 	/** Resolves the options of a request, and checks that the store supports them. */
 	ResolvedRequest call(LockRequest asked, @Nullable Duration waitLimit, @Nullable Thread thread) {
 		LockRequest request = asked.permits(this.settings.maxHolders(asked.name(), asked.maxHolders()));
-		Duration passedOn = DecoratedCalls.arrive(this.settings, this.clock);
+		Duration passedOn = DecoratedRegistry.arrive(this.settings, this.clock);
 		Duration limit = (waitLimit != null) ? waitLimit : passedOn;
 		LockOptions options = this.settings.resolve(request.name(), request.options());
 		ResolvedRequest call = ResolvedRequest.of(request, (limit != null) ? options.withWaitLimit(limit) : options,

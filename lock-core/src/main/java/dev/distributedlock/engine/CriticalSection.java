@@ -107,7 +107,7 @@ final class CriticalSection {
 	private volatile @Nullable Outcome outcome;
 
 	/** The end of its minimum hold time. */
-	volatile long keptUntil;
+	volatile long minimumHoldEnd;
 
 	/** Whether it has outlasted {@code warnAfter}. Guarded by the lock's monitor. */
 	private boolean overdue;
@@ -125,7 +125,7 @@ final class CriticalSection {
 		this.token = grant.takeToken();
 		this.since = now;
 		this.origin = origin;
-		this.keptUntil = now + waiter.call.holdAtLeast().toNanos();
+		this.minimumHoldEnd = now + waiter.call.holdAtLeast().toNanos();
 		this.turnHolders = waiter.request().maxHolders();
 		this.first = factory.newLease(this, waiter.request().name());
 		this.leases = List.of(this.first);
@@ -287,7 +287,7 @@ final class CriticalSection {
 		if (joinsReaders(wanted)) {
 			return 0;
 		}
-		return hasRunningCall() ? Long.MAX_VALUE : Math.max(0, this.keptUntil - now);
+		return hasRunningCall() ? Long.MAX_VALUE : Math.max(0, this.minimumHoldEnd - now);
 	}
 
 	private boolean joinsReaders(LockRequest wanted) {
@@ -314,8 +314,8 @@ final class CriticalSection {
 		all.removeIf((known) -> known != this.first && known.isClosed());
 		all.add(lease);
 		this.leases = List.copyOf(all);
-		lease.keptBefore = this.keptUntil;
-		this.keptUntil = Math.max(this.keptUntil, now + call.holdAtLeast().toNanos());
+		lease.earlierMinimumHoldEnd = this.minimumHoldEnd;
+		this.minimumHoldEnd = Math.max(this.minimumHoldEnd, now + call.holdAtLeast().toNanos());
 		return true;
 	}
 
@@ -334,7 +334,7 @@ final class CriticalSection {
 	 */
 	void unused(DefaultLockLease lease, long now) {
 		if (this.leases.get(this.leases.size() - 1) == lease) {
-			this.keptUntil = (lease == this.first) ? now : lease.keptBefore;
+			this.minimumHoldEnd = (lease == this.first) ? now : lease.earlierMinimumHoldEnd;
 		}
 	}
 

@@ -34,15 +34,15 @@ import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StaleTokenException;
 import dev.distributedlock.engine.OutageTracker.Command;
 import dev.distributedlock.internal.call.CallContext;
-import dev.distributedlock.internal.call.LeaseHooks;
-import dev.distributedlock.internal.call.LeaseState;
+import dev.distributedlock.internal.call.LeaseEnding;
+import dev.distributedlock.internal.call.LeaseOrigin;
 import dev.distributedlock.internal.concurrent.Timeline;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The lease of one acquisition, which is part of a {@link CriticalSection}.
  */
-final class DefaultLockLease implements LockLease, LeaseHooks {
+final class DefaultLockLease implements LockLease, LeaseEnding {
 
 	private static final LockContext.Scope NONE = () -> {
 	};
@@ -82,7 +82,7 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 	private volatile @Nullable Thread acquirer;
 
 	/** The end of the minimum hold time before this lease raised it. */
-	long keptBefore;
+	long earlierMinimumHoldEnd;
 
 	/** The turn of its section to which its call belongs. */
 	volatile int turn;
@@ -116,7 +116,7 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 	}
 
 	@Override
-	public boolean isKept() {
+	public boolean isKeptByTransaction() {
 		return this.kept && !this.closed;
 	}
 
@@ -136,7 +136,7 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 	/** Makes this the innermost lease of the current thread until it is closed. */
 	DefaultLockLease attached() {
 		this.acquirer = Thread.currentThread();
-		this.scope = CallContext.add(this, LeaseState.ACQUIRED);
+		this.scope = CallContext.add(this, LeaseOrigin.ACQUIRED);
 		if (isClosed()) {
 			// A listener closed it as soon as it was acquired.
 			endScope();
@@ -236,7 +236,7 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 	@Override
 	public void ensureValid() {
 		ensureOpen();
-		requireKept();
+		requireNotLost();
 	}
 
 	private void ensureOpen() {
@@ -245,7 +245,7 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 		}
 	}
 
-	private void requireKept() {
+	private void requireNotLost() {
 		if (!this.section.isValid(this.time.nanos())) {
 			expire();
 			throw LockMessages.lostException(this.section, this.time.nanos());
@@ -293,7 +293,7 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 			throw (ex.getCause() instanceof LockStoreException failure)
 					? LockMessages.notExtended(this.section, failure) : ex;
 		}
-		requireKept();
+		requireNotLost();
 	}
 
 	/** Does the same as {@link #extendNow} without blocking. */
@@ -306,7 +306,7 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 			if (failure instanceof LockStoreException known) {
 				throw LockMessages.notExtended(this.section, known);
 			}
-			requireKept();
+			requireNotLost();
 			return null;
 		}, this.callers);
 	}
@@ -330,7 +330,7 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 			checkExtension(time);
 		}
 		synchronized (this.lock) {
-			this.section.keptUntil = Math.max(this.section.keptUntil, this.time.nanos() + time.toNanos());
+			this.section.minimumHoldEnd = Math.max(this.section.minimumHoldEnd, this.time.nanos() + time.toNanos());
 		}
 		if (longer) {
 			extendNow(time);

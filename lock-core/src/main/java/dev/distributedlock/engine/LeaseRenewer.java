@@ -145,7 +145,7 @@ final class LeaseRenewer {
 			return;
 		}
 		long wanted = Math.min(this.leaseTime, allowed(now));
-		long lease = Math.max(wanted, Math.max(MIN_LEASE, this.section.keptUntil - now));
+		long lease = Math.max(wanted, Math.max(MIN_LEASE, this.section.minimumHoldEnd - now));
 		this.grant.requested(lease);
 		renewals.add(new Renewal(this.grant, lease, now, this.grant.validUntil));
 		planAt(now + this.leaseTime / 6, now);

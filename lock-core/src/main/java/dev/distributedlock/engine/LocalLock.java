@@ -214,7 +214,7 @@ final class LocalLock {
 
 	/** Ends a section that its batch does not use, without a minimum hold time. */
 	void releaseUnused(CriticalSection unused, long now, Queue<Runnable> effects) {
-		unused.keptUntil = now;
+		unused.minimumHoldEnd = now;
 		closed(unused, now, effects);
 	}
 
@@ -381,9 +381,9 @@ final class LocalLock {
 		else if (this.section == closed) {
 			grant.last = closed;
 			Waiter next = nextHolder();
-			if (closed.keptUntil - now > 0) {
+			if (closed.minimumHoldEnd - now > 0) {
 				this.section = null;
-				this.pendingReleases.add(grant, closed.keptUntil, now, effects);
+				this.pendingReleases.add(grant, closed.minimumHoldEnd, now, effects);
 				closed.conclude(Outcome.RELEASED, effects);
 			}
 			else if (next != null && mayHandOver(grant, next, now)) {
@@ -405,7 +405,7 @@ final class LocalLock {
 	 * may keep it while its holder is running.
 	 */
 	void releaseLost(CriticalSection closed, long now, Queue<Runnable> effects) {
-		this.pendingReleases.add(closed.grant, closed.keptUntil, now, effects);
+		this.pendingReleases.add(closed.grant, closed.minimumHoldEnd, now, effects);
 	}
 
 	private boolean mayHandOver(Grant grant, Waiter next, long now) {

@@ -28,12 +28,12 @@ import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.WaitOutcome.Rejected;
 import dev.distributedlock.engine.WaitOutcome.Turn;
-import dev.distributedlock.internal.call.KeptLeases;
+import dev.distributedlock.internal.call.CallTransaction;
 import dev.distributedlock.internal.call.LeaseAccess;
 import dev.distributedlock.internal.call.LeaseAccess.OwnHolder;
 import dev.distributedlock.internal.call.LeaseAccess.Relation;
 import dev.distributedlock.internal.call.LeaseAccess.Usable;
-import dev.distributedlock.internal.call.LeaseState;
+import dev.distributedlock.internal.call.LeaseOrigin;
 import dev.distributedlock.internal.concurrent.Futures;
 import dev.distributedlock.internal.concurrent.Timeline;
 import org.jspecify.annotations.Nullable;
@@ -109,7 +109,7 @@ final class Reentry {
 	/** Returns the lease of the running call that this call is part of. */
 	private @Nullable DefaultLockLease enclosing(ResolvedRequest call, LeaseAccess access) {
 		for (Usable usable : access.usable()) {
-			if (usable.state() != LeaseState.KEPT && usable.lease() instanceof DefaultLockLease lease
+			if (usable.state() != LeaseOrigin.KEPT && usable.lease() instanceof DefaultLockLease lease
 					&& isHeld(lease, usable.state()) && lease.section().isInTurn(lease)) {
 				if (lease.section().isUpgradeOfTurn(call.request())) {
 					throw this.rejections.upgrade(call.request());
@@ -120,7 +120,7 @@ final class Reentry {
 		return null;
 	}
 
-	private boolean isHeld(DefaultLockLease lease, LeaseState state) {
+	private boolean isHeld(DefaultLockLease lease, LeaseOrigin state) {
 		if (!lease.belongsTo(this.locks)) {
 			return false;
 		}
@@ -139,7 +139,7 @@ final class Reentry {
 	private List<CriticalSection> kept(ResolvedRequest call, LeaseAccess access) {
 		List<CriticalSection> sections = new ArrayList<>(1);
 		for (LockLease kept : access.kept(call.key())) {
-			if (kept instanceof DefaultLockLease lease && isHeld(lease, LeaseState.KEPT)) {
+			if (kept instanceof DefaultLockLease lease && isHeld(lease, LeaseOrigin.KEPT)) {
 				if (lease.section().request().maxHolders() > call.request().maxHolders()) {
 					throw this.rejections.upgrade(call.request());
 				}
@@ -162,7 +162,7 @@ final class Reentry {
 	void awaitTurn(Waiter waiter) {
 		LeaseAccess access = waiter.access;
 		if (!access.isEmpty() && waiter.isInLine()
-				&& (access.transaction() != KeptLeases.NONE || !access.kept(waiter.key()).isEmpty())) {
+				&& (access.transaction() != CallTransaction.NONE || !access.kept(waiter.key()).isEmpty())) {
 			new Successor(waiter).begin();
 		}
 	}

@@ -32,7 +32,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.internal.Internal;
 import dev.distributedlock.internal.call.CallContext;
-import dev.distributedlock.internal.call.LeaseHooks;
+import dev.distributedlock.internal.call.LeaseEnding;
 import dev.distributedlock.internal.call.Standby;
 import dev.distributedlock.internal.concurrent.DaemonThreads;
 import dev.distributedlock.internal.concurrent.Futures;
@@ -353,7 +353,7 @@ public final class LeaderElection implements AutoCloseable {
 			return;
 		}
 		// Candidates that the store does not notify retry within this time.
-		if ((this.candidate && former.isValid()) || LeaseHooks.of(former.lock()).standbysPoll()) {
+		if ((this.candidate && former.isValid()) || LeaseEnding.of(former.lock()).standbysPoll()) {
 			this.yieldsUntil = this.thread.nanos() + PAUSE_NANOS;
 		}
 		former.end();

@@ -33,7 +33,7 @@ import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.StaleTokenException;
-import dev.distributedlock.internal.call.LeaseHooks;
+import dev.distributedlock.internal.call.LeaseEnding;
 import dev.distributedlock.internal.concurrent.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 // The election closes its lease when the leadership ends. For code that is still running,
 // the lock is lost then, not released: another instance may lead already. Its listeners
 // are kept here because the registry forgets those of a closed lease.
-final class LeadershipLease implements LockLease, LeaseHooks {
+final class LeadershipLease implements LockLease, LeaseEnding {
 
 	private final LockLease lock;
 
@@ -162,12 +162,12 @@ final class LeadershipLease implements LockLease, LeaseHooks {
 
 	@Override
 	public void staleWrite(StaleTokenException rejection) {
-		LeaseHooks.of(this.lock).staleWrite(rejection);
+		LeaseEnding.of(this.lock).staleWrite(rejection);
 	}
 
 	@Override
 	public Map<String, String> mdc() {
-		return LeaseHooks.of(this.lock).mdc();
+		return LeaseEnding.of(this.lock).mdc();
 	}
 
 	/** Does not end the leadership. */

@@ -35,7 +35,7 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.internal.call.LeaseHooks;
+import dev.distributedlock.internal.call.LeaseEnding;
 import dev.distributedlock.internal.call.LockSequence;
 
 /**
@@ -198,7 +198,7 @@ public final class LockAdapter implements Lock {
 			outer.ensureValid();
 		}
 		catch (RuntimeException | Error ex) {
-			LeaseHooks.of(nested).releaseUnused();
+			LeaseEnding.of(nested).releaseUnused();
 			throw ex;
 		}
 	}

@@ -29,7 +29,7 @@ import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.FaultyStore.Operation;
-import dev.distributedlock.internal.call.LeaseHooks;
+import dev.distributedlock.internal.call.LeaseEnding;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreListener;
@@ -310,7 +310,7 @@ class LeastHoldTests {
 	void unusedNestedAcquisitionDoesNotExtendTheHoldTime() {
 		LockLease outer = Registries.granted(acquire(this.here, ORDER));
 		try (LockContext.Scope scope = LockContext.attach(outer)) {
-			LeaseHooks.of(Registries.granted(acquire(this.here, MINUTE))).releaseUnused();
+			LeaseEnding.of(Registries.granted(acquire(this.here, MINUTE))).releaseUnused();
 		}
 		outer.close();
 		assertThat(this.memory.size()).isZero();
@@ -331,7 +331,7 @@ class LeastHoldTests {
 
 	@Test
 	void unusedGrantIsReleasedImmediately() {
-		LeaseHooks.of(Registries.granted(acquire(this.here, MINUTE))).releaseUnused();
+		LeaseEnding.of(Registries.granted(acquire(this.here, MINUTE))).releaseUnused();
 		assertThat(this.memory.size()).isZero();
 	}
 
@@ -395,7 +395,7 @@ class LeastHoldTests {
 			.withMessageContaining("a 'leaseTime' that is not renewed");
 		assertThatIllegalArgumentException().isThrownBy(() -> ORDER.holdAtLeast(Duration.ofHours(25)))
 			.withMessageContaining("between 0s and 24h but was 25h");
-		LeaseHooks.of(Registries.granted(acquire(this.here, MINUTE.maxHold(Duration.ofMinutes(1))))).releaseUnused();
+		LeaseEnding.of(Registries.granted(acquire(this.here, MINUTE.maxHold(Duration.ofMinutes(1))))).releaseUnused();
 	}
 
 	private static CompletableFuture<LockLease> acquire(DefaultLockRegistry registry, LockRequest request) {

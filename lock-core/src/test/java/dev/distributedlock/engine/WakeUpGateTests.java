@@ -31,7 +31,7 @@ import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.engine.FaultyStore.Operation;
 import dev.distributedlock.internal.call.CallContext;
 import dev.distributedlock.internal.call.LeaseAccess;
-import dev.distributedlock.internal.call.LeaseHooks;
+import dev.distributedlock.internal.call.LeaseEnding;
 import dev.distributedlock.store.DelegatingLockStore;
 import dev.distributedlock.store.StoreSleep;
 import org.junit.jupiter.api.Test;
@@ -93,7 +93,7 @@ class WakeUpGateTests {
 		wakeUpSlowly();
 		try (LockLease lease = Registries.granted(first)) {
 			kept.add(lease);
-			LeaseHooks.of(lease).keep();
+			LeaseEnding.of(lease).keep();
 			Registries.granted(second).close();
 		}
 	}

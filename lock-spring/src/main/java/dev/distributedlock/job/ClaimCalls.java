@@ -24,8 +24,8 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.call.LeaseEnding;
 import dev.distributedlock.internal.call.LeaseGroup;
-import dev.distributedlock.internal.call.LeaseHooks;
 import dev.distributedlock.job.ClaimOutcome.Claimed;
 import dev.distributedlock.job.ClaimOutcome.NotNeeded;
 import dev.distributedlock.job.ClaimRules.Attempt;
@@ -129,7 +129,7 @@ final class ClaimCalls {
 	/** Ends a claim at once, whatever the time for which it was to be kept. */
 	static void release(LeaseGroup claim) {
 		try {
-			LeaseHooks.of(claim.all().get(0)).releaseUnused();
+			LeaseEnding.of(claim.all().get(0)).releaseUnused();
 		}
 		catch (LockLostException ex) {
 			// The claim has ended either way.

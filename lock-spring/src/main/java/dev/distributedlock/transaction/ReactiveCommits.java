@@ -26,8 +26,8 @@ import java.util.WeakHashMap;
 import java.util.function.BooleanSupplier;
 
 import dev.distributedlock.LockLease;
+import dev.distributedlock.internal.call.Call;
 import dev.distributedlock.internal.call.CallContext;
-import dev.distributedlock.internal.call.CallWork;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.TransactionExecution;
@@ -35,8 +35,8 @@ import org.springframework.transaction.TransactionExecutionListener;
 
 /**
  * Ties reactive transactions to the call that begins them. They are rolled back if it has
- * lost a lock. They are also part of its {@link CallWork}, because a commit continues
- * after a cancellation, and the subscriber is not notified of its end.
+ * lost a lock. They are also part of its {@link Call}, because a commit continues after a
+ * cancellation, and the subscriber is not notified of its end.
  */
 /*-
  * A listener does not get the Reactor context, but a transaction begins on the thread that
@@ -101,7 +101,7 @@ final class ReactiveCommits implements TransactionExecutionListener {
 
 	private void end(TransactionExecution transaction) {
 		Running known = this.running.remove(transaction);
-		CallWork.Part part = (known != null) ? known.part : null;
+		Call.Part part = (known != null) ? known.part : null;
 		if (part != null) {
 			part.end();
 		}
@@ -111,18 +111,18 @@ final class ReactiveCommits implements TransactionExecutionListener {
 
 		private final WeakReference<TransactionExecution> transaction;
 
-		private final @Nullable CallWork work;
+		private final @Nullable Call work;
 
-		/** Includes those of a blocking call, which has no {@link CallWork}. */
+		/** Includes those of a blocking call, which has no {@link Call}. */
 		private final Set<LockLease> leases = new LinkedHashSet<>(CallContext.checkedAtCommit());
 
 		private final BooleanSupplier cutShort;
 
-		private volatile CallWork.@Nullable Part part;
+		private volatile Call.@Nullable Part part;
 
 		private volatile boolean committing;
 
-		Running(TransactionExecution transaction, @Nullable CallWork work) {
+		Running(TransactionExecution transaction, @Nullable Call work) {
 			this.transaction = new WeakReference<>(transaction);
 			this.work = work;
 			this.leases.addAll((work != null) ? work.leases() : List.of());
@@ -130,7 +130,7 @@ final class ReactiveCommits implements TransactionExecutionListener {
 		}
 
 		void begin() {
-			this.part = CallWork.beginTransaction(this.work, this::limit);
+			this.part = Call.beginTransaction(this.work, this::limit);
 		}
 
 		private Duration limit() {

@@ -27,10 +27,10 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.interceptor.call.ReactiveLockTransactions;
+import dev.distributedlock.internal.call.Call;
 import dev.distributedlock.internal.call.CallContext;
-import dev.distributedlock.internal.call.CallWork;
+import dev.distributedlock.internal.call.CallTransaction;
 import dev.distributedlock.internal.call.HeldLeases;
-import dev.distributedlock.internal.call.KeptLeases;
 import dev.distributedlock.internal.hook.LockTransactions.Release;
 import dev.distributedlock.reactive.ReactiveLockContext;
 import org.aopalliance.intercept.MethodInvocation;
@@ -98,7 +98,7 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 	}
 
 	@Override
-	public Context watch(Context context, CallWork work) {
+	public Context watch(Context context, Call work) {
 		PublisherTransactions transactions = new PublisherTransactions(work.leases(), this.losses);
 		work.inTransactionIf(transactions::isAnyActive);
 		return new WatchedContext(context, transactions);
@@ -144,7 +144,7 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 		}
 
 		@Override
-		public Context watch(Context context, CallWork work) {
+		public Context watch(Context context, Call work) {
 			return SpringReactiveLockTransactions.this.watch(context, work);
 		}
 
@@ -190,7 +190,7 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 		}
 
 		@Override
-		public KeptLeases kept() {
+		public CallTransaction kept() {
 			return this.chain;
 		}
 

@@ -22,8 +22,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.interceptor.call.ReactiveLockTransactions.Active;
+import dev.distributedlock.internal.call.CallTransaction;
 import dev.distributedlock.internal.call.HeldLeases;
-import dev.distributedlock.internal.call.KeptLeases;
 import dev.distributedlock.internal.hook.LockTransactions.Release;
 
 import org.springframework.transaction.reactive.TransactionContext;
@@ -34,7 +34,7 @@ import org.springframework.transaction.reactive.TransactionSynchronization;
  * a turn under any of them, as it may on a thread. By itself, a chain keeps no further
  * locks, which is what a call needs while all transactions are suspended.
  */
-final class TransactionChain implements KeptLeases, Active {
+final class TransactionChain implements CallTransaction, Active {
 
 	private final List<KeptLocks> transactions = new CopyOnWriteArrayList<>();
 
@@ -63,7 +63,7 @@ final class TransactionChain implements KeptLeases, Active {
 	}
 
 	@Override
-	public KeptLeases kept() {
+	public CallTransaction kept() {
 		return this;
 	}
 

@@ -40,7 +40,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.engine.LockRegistryBuilder;
-import dev.distributedlock.internal.call.LeaseHooks;
+import dev.distributedlock.internal.call.LeaseEnding;
 import dev.distributedlock.leader.LeaderElection;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.support.LockTemplate;
@@ -171,7 +171,7 @@ final class PromiseScenario {
 		passUntil(() -> !this.registry.waiting().isEmpty());
 		pass((this.path == Origin.QUEUE) ? 8 : 0.1);
 		fault.run();
-		LeaseHooks.of(previous).releaseUnused();
+		LeaseEnding.of(previous).releaseUnused();
 	}
 
 	private LockRequest contended() {

@@ -25,7 +25,7 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.internal.call.LeaseHooks;
+import dev.distributedlock.internal.call.LeaseEnding;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.support.LockTemplate;
 import dev.distributedlock.testsupport.FixedLease;
@@ -266,7 +266,7 @@ class TransactionCallbacksTests {
 			.supplyAsync(() -> this.otherInstance.tryAcquire(LockRequest.of(name).waitTime(Duration.ZERO)))
 			.join()
 			.map((lease) -> {
-				LeaseHooks.of(lease).releaseUnused();
+				LeaseEnding.of(lease).releaseUnused();
 				return true;
 			})
 			.orElse(false);

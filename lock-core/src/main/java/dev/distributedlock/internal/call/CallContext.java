@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Answers which leases the code on the current thread may use, and is notified when that
- * changes. Each answer follows from the {@link LeaseState} of the thread's leases.
+ * changes. Each answer follows from the {@link LeaseOrigin} of the thread's leases.
  * {@link LockContext} is the part of this that applications use.
  */
 public final class CallContext {
@@ -121,7 +121,7 @@ public final class CallContext {
 	 * Returns the asynchronous call to which the current code belongs.
 	 * @return the call, or {@code null} if there is none or the thread does not know it
 	 */
-	public static @Nullable CallWork work() {
+	public static @Nullable Call work() {
 		ThreadLeases leases = ThreadLeases.find();
 		return (leases != null) ? leases.work() : null;
 	}
@@ -132,13 +132,13 @@ public final class CallContext {
 	 * @param state its state
 	 * @return a scope that removes the lease when it is closed; any thread may close it
 	 */
-	public static Scope add(LockLease lease, LeaseState state) {
+	public static Scope add(LockLease lease, LeaseOrigin state) {
 		Objects.requireNonNull(lease, "'lease' must not be null");
 		return ThreadLeases.current().add(lease, state);
 	}
 
 	/**
-	 * Adds leases to the current thread for a part of an {@link LeaseState#ASYNC_CALL}.
+	 * Adds leases to the current thread for a part of an {@link LeaseOrigin#ASYNC_CALL}.
 	 * @param leases the leases, innermost first
 	 * @return a scope that removes all of them; any thread may close it
 	 */
@@ -154,7 +154,7 @@ public final class CallContext {
 		boolean attached = false;
 		try {
 			for (int i = leases.size() - 1; i >= 0; i--) {
-				scopes.add(add(leases.get(i), LeaseState.ASYNC_CALL));
+				scopes.add(add(leases.get(i), LeaseOrigin.ASYNC_CALL));
 			}
 			attached = true;
 			return all;
@@ -169,7 +169,7 @@ public final class CallContext {
 
 	/**
 	 * Records that a lease that the current thread has acquired belongs to a
-	 * {@link LeaseState#BLOCKING_CALL}.
+	 * {@link LeaseOrigin#BLOCKING_CALL}.
 	 * @param lease the lease
 	 */
 	public static void beginBlockingCall(LockLease lease) {
@@ -177,20 +177,20 @@ public final class CallContext {
 		Entry innermost = (leases != null) ? leases.innermost() : null;
 		// Most calls have one lock, and need no search.
 		for (Entry entry : (innermost != null && innermost.lease == lease) ? List.of(innermost) : entriesOf(lease)) {
-			if (entry.state == LeaseState.ACQUIRED) {
-				entry.state = LeaseState.BLOCKING_CALL;
+			if (entry.state == LeaseOrigin.ACQUIRED) {
+				entry.state = LeaseOrigin.BLOCKING_CALL;
 			}
 		}
 	}
 
 	/**
-	 * Returns whether a scope is that of a {@link LeaseState#BLOCKING_CALL}. May be
+	 * Returns whether a scope is that of a {@link LeaseOrigin#BLOCKING_CALL}. May be
 	 * called by any thread.
 	 * @param scope a scope that {@link #add} has returned
 	 * @return {@code true} if a blocking call has begun under it
 	 */
 	public static boolean isBlockingCall(Scope scope) {
-		return scope instanceof Entry entry && entry.state == LeaseState.BLOCKING_CALL;
+		return scope instanceof Entry entry && entry.state == LeaseOrigin.BLOCKING_CALL;
 	}
 
 	/**
@@ -200,7 +200,7 @@ public final class CallContext {
 	 */
 	public static void leave(LockLease lease) {
 		for (Entry entry : entriesOf(lease)) {
-			if (entry.state != LeaseState.KEPT) {
+			if (entry.state != LeaseOrigin.KEPT) {
 				entry.close();
 			}
 		}
@@ -229,8 +229,8 @@ public final class CallContext {
 	 * @param work the call
 	 * @return a scope that must be closed by the current thread
 	 */
-	public static Scope runPublisher(CallWork work) {
-		return ThreadLeases.current().open(new Frame.Publisher(work), work.leases(), LeaseState.ASYNC_CALL);
+	public static Scope runPublisher(Call work) {
+		return ThreadLeases.current().open(new Frame.Publisher(work), work.leases(), LeaseOrigin.ASYNC_CALL);
 	}
 
 	/**
@@ -239,8 +239,8 @@ public final class CallContext {
 	 * @param caller the call that has subscribed to it, if there is one
 	 * @return a scope that must be closed by the current thread
 	 */
-	public static Scope emit(Emission stream, @Nullable CallWork caller) {
-		return ThreadLeases.current().open(new Frame.Signal(stream, caller), List.of(), LeaseState.ASYNC_CALL);
+	public static Scope emit(Emission stream, @Nullable Call caller) {
+		return ThreadLeases.current().open(new Frame.Signal(stream, caller), List.of(), LeaseOrigin.ASYNC_CALL);
 	}
 
 	/**
@@ -252,10 +252,10 @@ public final class CallContext {
 	 * @param unconfinedLoop whether the current thread is running unconfined coroutines
 	 * @return a scope that must be closed by the current thread
 	 */
-	public static Scope runCoroutine(List<LockLease> leases, @Nullable CallWork work, boolean unconfined,
+	public static Scope runCoroutine(List<LockLease> leases, @Nullable Call work, boolean unconfined,
 			BooleanSupplier unconfinedLoop) {
 		return ThreadLeases.current()
-			.open(new Frame.Coroutine(leases, work, unconfined, unconfinedLoop), leases, LeaseState.COROUTINE);
+			.open(new Frame.Coroutine(leases, work, unconfined, unconfinedLoop), leases, LeaseOrigin.COROUTINE);
 	}
 
 	/**

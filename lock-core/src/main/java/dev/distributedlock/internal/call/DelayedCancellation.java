@@ -44,10 +44,10 @@ public final class DelayedCancellation {
 	 * @param end completes when the coroutine has ended
 	 * @param cancel cancels the coroutine; may also be called after its end
 	 */
-	public static void schedule(CallWork work, CompletionStage<?> end, Runnable cancel) {
+	public static void schedule(Call work, CompletionStage<?> end, Runnable cancel) {
 		CompletableFuture<Void> due = new CompletableFuture<>();
 		var ignored = due.thenRun(cancel);
-		Runnable stopTimer = LeaseHooks.of(work.leases().get(0)).schedule(DELAY, () -> due.complete(null));
+		Runnable stopTimer = LeaseEnding.of(work.leases().get(0)).schedule(DELAY, () -> due.complete(null));
 		for (LockLease lease : work.leases().subList(0, work.ownLeases())) {
 			try {
 				lease.onLost((loss) -> due.complete(null));

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * A locked stream, as seen by the code that processes its signals. That code may run on a
  * thread of the stream's work, but it does not share the stream's locks.
  *
- * @see CallContext#emit(Emission, CallWork)
+ * @see CallContext#emit(Emission, Call)
  */
 public interface Emission {
 

@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
 sealed interface Frame {
 
 	/** Returns the call whose code runs, or {@code null} if it is not known. */
-	@Nullable CallWork work();
+	@Nullable Call work();
 
 	/** Returns whether the code does not share a lease from further down the stack. */
-	boolean hides(LockLease lease, LeaseState state);
+	boolean hides(LockLease lease, LeaseOrigin state);
 
 	/**
 	 * Returns a test of whether the thread is running unconfined coroutines, or
@@ -51,10 +51,10 @@ sealed interface Frame {
 	 *
 	 * @param work the call
 	 */
-	record Publisher(CallWork work) implements Frame {
+	record Publisher(Call work) implements Frame {
 
 		@Override
-		public boolean hides(LockLease lease, LeaseState state) {
+		public boolean hides(LockLease lease, LeaseOrigin state) {
 			return false;
 		}
 
@@ -77,11 +77,11 @@ sealed interface Frame {
 	 * @param stream the stream
 	 * @param work the call that has subscribed to it
 	 */
-	record Signal(Emission stream, @Nullable CallWork work) implements Frame {
+	record Signal(Emission stream, @Nullable Call work) implements Frame {
 
 		@Override
-		public boolean hides(LockLease lease, LeaseState state) {
-			return state != LeaseState.KEPT && this.stream.withheld(lease.key()) != null;
+		public boolean hides(LockLease lease, LeaseOrigin state) {
+			return state != LeaseOrigin.KEPT && this.stream.withheld(lease.key()) != null;
 		}
 
 	}
@@ -95,12 +95,12 @@ sealed interface Frame {
 	 * a thread with leases because that thread has called {@code runBlocking}
 	 * @param unconfinedLoop whether the thread is running unconfined coroutines
 	 */
-	record Coroutine(List<LockLease> leases, @Nullable CallWork work, boolean unconfined,
+	record Coroutine(List<LockLease> leases, @Nullable Call work, boolean unconfined,
 			BooleanSupplier unconfinedLoop) implements Frame {
 
 		@Override
-		public boolean hides(LockLease lease, LeaseState state) {
-			return this.unconfined || state == LeaseState.COROUTINE;
+		public boolean hides(LockLease lease, LeaseOrigin state) {
+			return this.unconfined || state == LeaseOrigin.COROUTINE;
 		}
 
 	}

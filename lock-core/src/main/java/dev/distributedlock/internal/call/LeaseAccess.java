@@ -33,17 +33,17 @@ import org.jspecify.annotations.Nullable;
  * it, or {@code null} if there is none
  * @see CallContext#access(LockKey, Requester)
  */
-public record LeaseAccess(List<Usable> usable, KeptLeases transaction, @Nullable OwnHolder ownHolder) {
+public record LeaseAccess(List<Usable> usable, CallTransaction transaction, @Nullable OwnHolder ownHolder) {
 
 	/** The request needs a grant of its own. */
-	public static final LeaseAccess NONE = new LeaseAccess(List.of(), KeptLeases.NONE, null);
+	public static final LeaseAccess NONE = new LeaseAccess(List.of(), CallTransaction.NONE, null);
 
 	/**
 	 * Returns whether the request is unrelated to all holders.
 	 * @return {@code true} if it needs a grant of its own
 	 */
 	public boolean isEmpty() {
-		return this.usable.isEmpty() && this.transaction == KeptLeases.NONE && this.ownHolder == null;
+		return this.usable.isEmpty() && this.transaction == CallTransaction.NONE && this.ownHolder == null;
 	}
 
 	/**
@@ -51,7 +51,7 @@ public record LeaseAccess(List<Usable> usable, KeptLeases transaction, @Nullable
 	 * @param transaction the leases of that transaction
 	 * @return the access
 	 */
-	public LeaseAccess in(KeptLeases transaction) {
+	public LeaseAccess in(CallTransaction transaction) {
 		return (transaction != this.transaction) ? new LeaseAccess(this.usable, transaction, this.ownHolder) : this;
 	}
 
@@ -63,7 +63,7 @@ public record LeaseAccess(List<Usable> usable, KeptLeases transaction, @Nullable
 	public List<LockLease> kept(LockKey key) {
 		List<LockLease> kept = new ArrayList<>(this.transaction.of(key));
 		for (Usable known : this.usable) {
-			if (known.state() == LeaseState.KEPT || LeaseHooks.of(known.lease()).isKept()) {
+			if (known.state() == LeaseOrigin.KEPT || LeaseEnding.of(known.lease()).isKeptByTransaction()) {
 				kept.add(known.lease());
 			}
 		}
@@ -76,7 +76,7 @@ public record LeaseAccess(List<Usable> usable, KeptLeases transaction, @Nullable
 	 * @param lease the lease
 	 * @param state how the caller has it
 	 */
-	public record Usable(LockLease lease, LeaseState state) {
+	public record Usable(LockLease lease, LeaseOrigin state) {
 	}
 
 	/**

@@ -116,7 +116,7 @@ public final class LeaseGroup implements LockLeases {
 	/** Gives each lease without renewal its full length, once all locks are held. */
 	CompletionStage<Void> restartFixedLeasesAsync() {
 		return CompletableFuture.allOf(this.leases.stream()
-			.map((lease) -> LeaseHooks.of(lease).restartFixedLease().toCompletableFuture())
+			.map((lease) -> LeaseEnding.of(lease).restartFixedLease().toCompletableFuture())
 			.toArray(CompletableFuture[]::new));
 	}
 
@@ -236,7 +236,7 @@ public final class LeaseGroup implements LockLeases {
 	// The other leases must be released even if this call throws.
 	private CompletableFuture<Void> end(LockLease lease, boolean used) {
 		try {
-			return (used ? this.release.releaseAsync(lease) : LeaseHooks.of(lease).releaseUnusedAsync())
+			return (used ? this.release.releaseAsync(lease) : LeaseEnding.of(lease).releaseUnusedAsync())
 				.toCompletableFuture();
 		}
 		catch (RuntimeException | Error ex) {

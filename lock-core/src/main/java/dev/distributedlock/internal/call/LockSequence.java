@@ -328,7 +328,7 @@ public final class LockSequence {
 	/** Passes one request to the registry, and returns the result. */
 	<T> T send(LockRequest request, Function<LockRegistry, @Nullable T> call) {
 		T result = (this.settings != null) ? call.apply(this.registry)
-				: DecoratedCalls.of(this, () -> call.apply(this.registry));
+				: DecoratedRegistry.of(this, () -> call.apply(this.registry));
 		if (result == null) {
 			throw nullFromRegistry(request);
 		}

@@ -35,7 +35,7 @@ public enum Requester {
 	 */
 	DETACHED;
 
-	boolean mayUse(LeaseState state) {
+	boolean mayUse(LeaseOrigin state) {
 		return switch (state) {
 			case ATTACHED, ASYNC_CALL, COROUTINE -> true;
 			case ACQUIRED, BLOCKING_CALL, KEPT -> this != DETACHED;

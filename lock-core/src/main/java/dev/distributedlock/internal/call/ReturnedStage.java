@@ -105,7 +105,7 @@ public final class ReturnedStage {
 	 * @return what to run when the stage has completed
 	 */
 	public static Runnable beginPart(CompletableFuture<?> result) {
-		CallWork enclosing = CallContext.work();
+		Call enclosing = CallContext.work();
 		// A coroutine that is canceled while it awaits the result cancels only the
 		// result.
 		return (enclosing != null) ? enclosing.begin(() -> result.isDone() || enclosing.isCanceled())::end

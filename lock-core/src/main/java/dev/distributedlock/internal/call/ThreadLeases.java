@@ -85,13 +85,13 @@ final class ThreadLeases {
 	}
 
 	/** Returns the state of an entry for the code that runs now. */
-	private LeaseState stateOf(Entry entry, boolean inLoop) {
+	private LeaseOrigin stateOf(Entry entry, boolean inLoop) {
 		if (entry.removed || (inLoop && !entry.sharedWithLoop)) {
-			return LeaseState.HIDDEN;
+			return LeaseOrigin.HIDDEN;
 		}
 		for (OpenFrame open = this.frame; open != null && open.number > entry.earlierFrames; open = open.outer) {
 			if (open.frame.hides(entry.lease, entry.state)) {
-				return LeaseState.HIDDEN;
+				return LeaseOrigin.HIDDEN;
 			}
 		}
 		return entry.state;
@@ -104,22 +104,22 @@ final class ThreadLeases {
 	}
 
 	/** Returns the first usable lease that satisfies a condition, kept ones last. */
-	@Nullable LockLease first(BiPredicate<LockLease, LeaseState> condition) {
+	@Nullable LockLease first(BiPredicate<LockLease, LeaseOrigin> condition) {
 		Entry entry = firstEntry(condition);
 		return (entry != null) ? entry.lease : null;
 	}
 
-	private @Nullable Entry firstEntry(BiPredicate<LockLease, LeaseState> condition) {
+	private @Nullable Entry firstEntry(BiPredicate<LockLease, LeaseOrigin> condition) {
 		boolean inLoop = isInLoop();
 		Entry entry = firstEntry(this.running, condition, inLoop);
 		return (entry != null) ? entry : firstEntry(this.kept, condition, inLoop);
 	}
 
-	private @Nullable Entry firstEntry(LeaseChain<Entry> chain, BiPredicate<LockLease, LeaseState> condition,
+	private @Nullable Entry firstEntry(LeaseChain<Entry> chain, BiPredicate<LockLease, LeaseOrigin> condition,
 			boolean inLoop) {
 		for (Entry entry = chain.innermost(); entry != null; entry = entry.outer) {
-			LeaseState state = stateOf(entry, inLoop);
-			if (state != LeaseState.HIDDEN && condition.test(entry.lease, state)) {
+			LeaseOrigin state = stateOf(entry, inLoop);
+			if (state != LeaseOrigin.HIDDEN && condition.test(entry.lease, state)) {
 				return entry;
 			}
 		}
@@ -127,7 +127,7 @@ final class ThreadLeases {
 	}
 
 	/** Returns all such leases in the same order, each of them once. */
-	List<LockLease> all(BiPredicate<LockLease, LeaseState> condition) {
+	List<LockLease> all(BiPredicate<LockLease, LeaseOrigin> condition) {
 		Set<LockLease> all = new LinkedHashSet<>();
 		first((lease, state) -> {
 			if (condition.test(lease, state)) {
@@ -181,21 +181,21 @@ final class ThreadLeases {
 		List<Usable> usable = new ArrayList<>(entries.size());
 		OwnHolder own = ownStream(key);
 		for (Entry entry : entries) {
-			LeaseState state = stateOf(entry, inLoop);
+			LeaseOrigin state = stateOf(entry, inLoop);
 			if (requester.mayUse(state)) {
 				usable.add(new Usable(entry.lease, state));
 			}
-			else if (state == LeaseState.BLOCKING_CALL) {
+			else if (state == LeaseOrigin.BLOCKING_CALL) {
 				// A lease that this call has attached again is not a forgotten one.
 				usable.replaceAll((known) -> (known.lease().token() == entry.lease.token())
 						? new Usable(known.lease(), state) : known);
 				own = (own != null) ? own : ownHolder(entry, requester, inLoop);
 			}
-			else if (own == null && state == LeaseState.HIDDEN) {
+			else if (own == null && state == LeaseOrigin.HIDDEN) {
 				own = ownHolder(entry, requester, inLoop);
 			}
 		}
-		return new LeaseAccess(usable, KeptLeases.NONE, own);
+		return new LeaseAccess(usable, CallTransaction.NONE, own);
 	}
 
 	private @Nullable OwnHolder ownStream(LockKey key) {
@@ -232,7 +232,7 @@ final class ThreadLeases {
 	}
 
 	/** Returns the asynchronous call whose code runs now, if it is known. */
-	@Nullable CallWork work() {
+	@Nullable Call work() {
 		OpenFrame innermost = this.frame;
 		return (innermost != null && innermost.isCurrent(isInLoop())) ? innermost.frame.work() : null;
 	}
@@ -249,13 +249,13 @@ final class ThreadLeases {
 	}
 
 	/** Makes a lease the innermost one. */
-	Entry add(LockLease lease, LeaseState state) {
+	Entry add(LockLease lease, LeaseOrigin state) {
 		return add(lease, state, isInLoop());
 	}
 
-	private Entry add(LockLease lease, LeaseState state, boolean inLoop) {
+	private Entry add(LockLease lease, LeaseOrigin state, boolean inLoop) {
 		Entry entry = new Entry(lease, state, inLoop);
-		if (state != LeaseState.KEPT) {
+		if (state != LeaseOrigin.KEPT) {
 			// May fail for lack of memory or stack space, and nothing would end the
 			// scope.
 			entry.show();
@@ -269,7 +269,7 @@ final class ThreadLeases {
 	 * @param leases the leases, innermost first
 	 * @return a scope that this thread must close
 	 */
-	LockContext.Scope open(Frame frame, List<LockLease> leases, LeaseState state) {
+	LockContext.Scope open(Frame frame, List<LockLease> leases, LeaseOrigin state) {
 		OpenFrame open = new OpenFrame(frame, leases.size());
 		this.frame = open;
 		boolean opened = false;
@@ -378,7 +378,7 @@ final class ThreadLeases {
 	final class Entry extends LeaseChain.Link<Entry> implements LockContext.Scope {
 
 		/** Changes only from {@code ACQUIRED} to {@code BLOCKING_CALL}. */
-		volatile LeaseState state;
+		volatile LeaseOrigin state;
 
 		private final LeaseChain<Entry> chain;
 
@@ -390,11 +390,11 @@ final class ThreadLeases {
 		/** Whether the event loop on top of a coroutine does not hide it. */
 		private final boolean sharedWithLoop;
 
-		private Entry(LockLease lease, LeaseState state, boolean sharedWithLoop) {
+		private Entry(LockLease lease, LeaseOrigin state, boolean sharedWithLoop) {
 			super(lease);
 			this.state = state;
-			this.chain = (state == LeaseState.KEPT) ? ThreadLeases.this.kept : ThreadLeases.this.running;
-			this.mdc = LeaseHooks.of(lease).mdc();
+			this.chain = (state == LeaseOrigin.KEPT) ? ThreadLeases.this.kept : ThreadLeases.this.running;
+			this.mdc = LeaseEnding.of(lease).mdc();
 			this.sharedWithLoop = sharedWithLoop;
 		}
 

@@ -25,8 +25,8 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
+import dev.distributedlock.internal.call.Call;
 import dev.distributedlock.internal.call.CallContext;
-import dev.distributedlock.internal.call.CallWork;
 import kotlin.Unit;
 import kotlin.coroutines.AbstractCoroutineContextElement;
 import kotlin.coroutines.ContinuationInterceptor;
@@ -57,7 +57,7 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 
 	private static final boolean REACTOR_IS_PRESENT = isPresent("kotlinx.coroutines.reactor.ReactorContext");
 
-	private final CallWork work;
+	private final Call work;
 
 	private final Set<Job> registered = ConcurrentHashMap.newKeySet();
 
@@ -65,13 +65,13 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 	private final CompletableFuture<Job> first = new CompletableFuture<>();
 
 	/** Stands for that coroutine while a thread starts it. */
-	private final AtomicReference<CallWork.@Nullable Part> starting = new AtomicReference<>();
+	private final AtomicReference<Call.@Nullable Part> starting = new AtomicReference<>();
 
 	/**
 	 * Creates the element for the coroutines of a call.
 	 * @param work the call
 	 */
-	public CoroutineLeases(CallWork work) {
+	public CoroutineLeases(Call work) {
 		super(KEY);
 		this.work = work;
 		work.runsAsCoroutine(UnconfinedLoop::isRunning);
@@ -94,7 +94,7 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 	 * @param work the call
 	 * @return the elements to add
 	 */
-	public static CoroutineContext elementsFor(CoroutineContext context, CallWork work) {
+	public static CoroutineContext elementsFor(CoroutineContext context, Call work) {
 		CoroutineLeases element = new CoroutineLeases(work);
 		return REACTOR_IS_PRESENT ? element.plus(Reactor.with(context, work)) : element;
 	}
@@ -116,9 +116,9 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 	 * @param context the context of the coroutine
 	 * @return the call, or {@code null} if there is none
 	 */
-	public static @Nullable CallWork workIn(CoroutineContext context) {
+	public static @Nullable Call workIn(CoroutineContext context) {
 		CoroutineLeases element = context.get(KEY);
-		CallWork ofReactor = REACTOR_IS_PRESENT ? Reactor.work(context) : null;
+		Call ofReactor = REACTOR_IS_PRESENT ? Reactor.work(context) : null;
 		return (ofReactor != null || element == null) ? ofReactor : element.work;
 	}
 
@@ -130,7 +130,7 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 	 */
 	public static @Nullable CoroutineLeases missingFrom(CoroutineContext context) {
 		CoroutineLeases element = context.get(KEY);
-		CallWork work = workIn(context);
+		Call work = workIn(context);
 		return (work == null || (element != null && element.work == work)) ? null : new CoroutineLeases(work);
 	}
 
@@ -190,7 +190,7 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 			start.run();
 			return true;
 		}
-		CallWork.Part part = element.work.begin(element.work.cutShortFromNow());
+		Call.Part part = element.work.begin(element.work.cutShortFromNow());
 		try {
 			element.replaceStart(part);
 			// Read after the part has begun, so that a later cancellation finds the part.
@@ -205,8 +205,8 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 		}
 	}
 
-	private void replaceStart(CallWork.@Nullable Part next) {
-		CallWork.Part previous = this.starting.getAndSet(next);
+	private void replaceStart(Call.@Nullable Part next) {
+		Call.Part previous = this.starting.getAndSet(next);
 		if (previous != null) {
 			previous.end();
 		}
@@ -219,7 +219,7 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 	public void register(CoroutineContext context) {
 		Job job = context.get(Job.Key);
 		if (job != null && this.registered.add(job)) {
-			CallWork.Part part = this.work.begin(job::isCancelled);
+			Call.Part part = this.work.begin(job::isCancelled);
 			job.invokeOnCompletion((cause) -> {
 				if (cause instanceof CancellationException) {
 					this.work.cutShort();
@@ -264,7 +264,7 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 			return ReactorLeases.leases(of(context));
 		}
 
-		static @Nullable CallWork work(CoroutineContext context) {
+		static @Nullable Call work(CoroutineContext context) {
 			return ReactorLeases.work(of(context));
 		}
 
@@ -277,7 +277,7 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 			return context.get(Job.Key) instanceof Subscription;
 		}
 
-		static CoroutineContext with(CoroutineContext context, CallWork work) {
+		static CoroutineContext with(CoroutineContext context, Call work) {
 			return new ReactorContext(ReactorLeases.put(of(context), work.leases(), work));
 		}
 

@@ -18,7 +18,7 @@ package dev.distributedlock.internal.reactive;
 import java.util.List;
 
 import dev.distributedlock.LockLease;
-import dev.distributedlock.internal.call.CallWork;
+import dev.distributedlock.internal.call.Call;
 import org.jspecify.annotations.Nullable;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
@@ -50,7 +50,7 @@ public final class ReactorLeases {
 	 * @param context the context
 	 * @return the call, or {@code null} if there is none
 	 */
-	public static @Nullable CallWork work(ContextView context) {
+	public static @Nullable Call work(ContextView context) {
 		return context.getOrDefault(WORK, null);
 	}
 
@@ -61,7 +61,7 @@ public final class ReactorLeases {
 	 * @param work the innermost call, or {@code null} to keep that of the context
 	 * @return the new context
 	 */
-	public static Context put(Context context, List<LockLease> leases, @Nullable CallWork work) {
+	public static Context put(Context context, List<LockLease> leases, @Nullable Call work) {
 		Context withLeases = context.put(LEASES, List.copyOf(leases));
 		return (work != null) ? withLeases.put(WORK, work) : withLeases;
 	}

@@ -20,9 +20,9 @@ import dev.distributedlock.LockLease
 import dev.distributedlock.LockLostException
 import dev.distributedlock.LockRegistry
 import dev.distributedlock.LockRequest
-import dev.distributedlock.internal.call.CallWork
+import dev.distributedlock.internal.call.Call
 import dev.distributedlock.internal.call.DelayedCancellation
-import dev.distributedlock.internal.call.LeaseHooks
+import dev.distributedlock.internal.call.LeaseEnding
 import dev.distributedlock.internal.call.LockLosses
 import dev.distributedlock.internal.call.Publishers
 import dev.distributedlock.internal.call.ReturnedStage
@@ -72,11 +72,11 @@ import kotlin.coroutines.CoroutineContext
 public suspend fun <T> LockRegistry.withLock(request: LockRequest, body: suspend (lease: LockLease) -> T): T {
 	val caller = currentCoroutineContext()
 	val lease = acquireOrRelease(request, caller)
-	var work: CallWork? = null
+	var work: Call? = null
 	var began = false
 	var stage: ReturnedStage? = null
 	suspend fun end() {
-		val release = { if (began) lease.closeAsync() else LeaseHooks.of(lease).releaseUnusedAsync() }
+		val release = { if (began) lease.closeAsync() else LeaseEnding.of(lease).releaseUnusedAsync() }
 		val endWork = { work?.end(release) ?: release() }
 		stage?.thenRelease(endWork) ?: endWork().awaitInAnyCase()
 	}
@@ -89,7 +89,7 @@ public suspend fun <T> LockRegistry.withLock(request: LockRequest, body: suspend
 			)
 		}
 		// This may run out of memory, and the lease must still be closed in that case.
-		val begun = CallWork(listOf(lease), CoroutineLeases.leasesIn(caller), CoroutineLeases.workIn(caller))
+		val begun = Call(listOf(lease), CoroutineLeases.leasesIn(caller), CoroutineLeases.workIn(caller))
 		work = begun
 		begun.abandonIf { !caller.isActive }
 		withDelayedCancellation(begun) {
@@ -116,7 +116,7 @@ public suspend fun <T> LockRegistry.withLock(request: LockRequest, body: suspend
 }
 
 /** Runs [body] as the work of a call, and does not return before it has ended. */
-private suspend fun <T> withDelayedCancellation(work: CallWork, body: suspend () -> T): T {
+private suspend fun <T> withDelayedCancellation(work: Call, body: suspend () -> T): T {
 	val caller = currentCoroutineContext()
 	caller.ensureActive()
 	val parent = Job()
@@ -147,7 +147,7 @@ private suspend fun LockRegistry.acquireOrRelease(request: LockRequest, caller: 
 	return try {
 		grant.await()
 	} catch (failure: Throwable) {
-		grant.whenComplete { late, _ -> late?.let(LeaseHooks::of)?.releaseUnusedAsync() }
+		grant.whenComplete { late, _ -> late?.let(LeaseEnding::of)?.releaseUnusedAsync() }
 		throw failure
 	}
 }

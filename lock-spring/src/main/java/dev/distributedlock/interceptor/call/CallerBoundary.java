@@ -24,8 +24,8 @@ import java.util.function.Supplier;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
+import dev.distributedlock.internal.call.Call;
 import dev.distributedlock.internal.call.CallContext;
-import dev.distributedlock.internal.call.CallWork;
 import dev.distributedlock.internal.call.Emission;
 import dev.distributedlock.internal.reactive.ReactorLeases;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +55,7 @@ final class CallerBoundary implements Emission {
 
 	private volatile Supplier<LockContext.Scope> enterWork = () -> NOTHING;
 
-	private volatile @Nullable CallWork caller;
+	private volatile @Nullable Call caller;
 
 	private final Disposable.Swap attempt = Disposables.swap();
 

@@ -27,7 +27,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.internal.call.LeaseAccess;
 import dev.distributedlock.internal.call.LeaseGroup;
-import dev.distributedlock.internal.call.LeaseState;
+import dev.distributedlock.internal.call.LeaseOrigin;
 import dev.distributedlock.internal.call.LockSequence;
 import reactor.core.publisher.Mono;
 
@@ -95,7 +95,7 @@ final class LocksOfSubscription {
 	private boolean isShared(LockLease lease) {
 		return access(lease.key()).usable()
 			.stream()
-			.anyMatch((outer) -> outer.state() != LeaseState.KEPT && outer.lease().token() == lease.token());
+			.anyMatch((outer) -> outer.state() != LeaseOrigin.KEPT && outer.lease().token() == lease.token());
 	}
 
 	/** Returns the leases for locks that the subscriber does not share. */

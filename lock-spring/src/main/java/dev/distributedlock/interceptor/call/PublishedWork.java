@@ -16,8 +16,8 @@
 package dev.distributedlock.interceptor.call;
 
 import dev.distributedlock.LockContext;
+import dev.distributedlock.internal.call.Call;
 import dev.distributedlock.internal.call.CallContext;
-import dev.distributedlock.internal.call.CallWork;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscriber;
@@ -55,15 +55,15 @@ interface PublishedWork extends Publisher<Object> {
 
 		private final DetachedCall call;
 
-		private final CallWork work;
+		private final Call work;
 
 		private volatile @Nullable Thread starter;
 
-		private volatile CallWork.@Nullable Part start;
+		private volatile Call.@Nullable Part start;
 
 		private volatile boolean stopped;
 
-		Adapted(ReactiveAdapter adapter, DetachedCall call, CallWork work) {
+		Adapted(ReactiveAdapter adapter, DetachedCall call, Call work) {
 			this.adapter = adapter;
 			this.call = call;
 			this.work = work;
@@ -76,7 +76,7 @@ interface PublishedWork extends Publisher<Object> {
 
 		@Override
 		public void subscribe(Subscriber<? super Object> subscriber) {
-			CallWork.Part part = this.work.begin(() -> this.stopped || this.work.isCanceled());
+			Call.Part part = this.work.begin(() -> this.stopped || this.work.isCanceled());
 			try {
 				this.start = part;
 				this.starter = Thread.currentThread();
@@ -103,7 +103,7 @@ interface PublishedWork extends Publisher<Object> {
 		@Override
 		public void stop() {
 			this.stopped = true;
-			CallWork.Part part = this.start;
+			Call.Part part = this.start;
 			// A thread that ends its own work does not wait for itself.
 			if (part != null && this.starter == Thread.currentThread()) {
 				part.end();

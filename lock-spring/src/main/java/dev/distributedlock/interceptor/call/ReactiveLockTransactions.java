@@ -19,9 +19,9 @@ import java.util.List;
 
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.internal.call.CallWork;
+import dev.distributedlock.internal.call.Call;
+import dev.distributedlock.internal.call.CallTransaction;
 import dev.distributedlock.internal.call.HeldLeases;
-import dev.distributedlock.internal.call.KeptLeases;
 import dev.distributedlock.internal.hook.LockTransactions;
 import org.aopalliance.intercept.MethodInvocation;
 import reactor.core.publisher.Mono;
@@ -73,7 +73,7 @@ public interface ReactiveLockTransactions {
 	 * @param work the call
 	 * @return the context to use instead
 	 */
-	default Context watch(Context context, CallWork work) {
+	default Context watch(Context context, Call work) {
 		return context;
 	}
 
@@ -88,8 +88,8 @@ public interface ReactiveLockTransactions {
 		 * Returns the leases that the transaction, or one that it has suspended, keeps.
 		 * @return the leases
 		 */
-		default KeptLeases kept() {
-			return KeptLeases.NONE;
+		default CallTransaction kept() {
+			return CallTransaction.NONE;
 		}
 
 		/**

@@ -256,10 +256,11 @@ class LockSequenceTests {
 	private static LockLease endingOnce(LockLease lease) {
 		AtomicBoolean ended = new AtomicBoolean();
 		return (LockLease) Proxy.newProxyInstance(LockLease.class.getClassLoader(),
-				new Class<?>[] { LockLease.class, LeaseHooks.class },
+				new Class<?>[] { LockLease.class, LeaseEnding.class },
 				(proxy, method, arguments) -> (method.getName().equals("releaseUnusedAsync") && ended.getAndSet(true))
 						? new Nowhere()
-						: method.invoke((method.getDeclaringClass() == LeaseHooks.class) ? LeaseHooks.of(lease) : lease,
+						: method.invoke(
+								(method.getDeclaringClass() == LeaseEnding.class) ? LeaseEnding.of(lease) : lease,
 								arguments));
 	}
 

@@ -17,7 +17,7 @@ package dev.distributedlock.programs
 
 import dev.distributedlock.LockLostException
 import dev.distributedlock.interceptor.call.CoroutineCall
-import dev.distributedlock.internal.call.CallWork
+import dev.distributedlock.internal.call.Call
 import dev.distributedlock.internal.reactive.CoroutineLeases
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.Dispatchers
@@ -204,7 +204,7 @@ internal class CanceledWorkTests {
 	@Test
 	fun partThatIsAbandonedWhileAnotherOneEndsIsAwaitedToo() = with { application, _ ->
 		val lease = application.registry.acquireAsync(application.request("1", Mode.EXCLUSIVE)).toCompletableFuture().soon()
-		val work = CallWork(listOf(lease), emptyList(), null)
+		val work = Call(listOf(lease), emptyList(), null)
 		val abandoned = CompletableFuture<Unit>()
 		val first = work.begin { true }
 		val second = work.begin(abandoned::isDone)
@@ -217,7 +217,7 @@ internal class CanceledWorkTests {
 	@Test
 	fun adviceInsideTheLockCleansUpIfACanceledFunctionIsNotStarted() = with { application, _ ->
 		val lease = application.registry.acquireAsync(application.request("1", Mode.EXCLUSIVE)).toCompletableFuture().soon()
-		val work = CallWork(listOf(lease), emptyList(), null)
+		val work = Call(listOf(lease), emptyList(), null)
 		val events = CopyOnWriteArrayList<String>()
 		val function = mono(Dispatchers.Unconfined) { events += "function" }.doFinally { events += "cleanup" }
 		work.cancel()
@@ -229,7 +229,7 @@ internal class CanceledWorkTests {
 	@Test
 	fun adviceInsideTheLockHasTheReactorContextIfACanceledFunctionIsNotStarted() = with { application, _ ->
 		val lease = application.registry.acquireAsync(application.request("1", Mode.EXCLUSIVE)).toCompletableFuture().soon()
-		val work = CallWork(listOf(lease), emptyList(), null)
+		val work = Call(listOf(lease), emptyList(), null)
 		val events = CopyOnWriteArrayList<String>()
 		val function = Mono.deferContextual { context ->
 			events += context.getOrEmpty<String>("tenant").orElse("no tenant")
@@ -244,7 +244,7 @@ internal class CanceledWorkTests {
 	@Test
 	fun timeoutOfAdviceInsideTheLockWaitsForAFunctionThatIsStarting() = with { application, _ ->
 		val lease = application.registry.acquireAsync(application.request("1", Mode.EXCLUSIVE)).toCompletableFuture().soon()
-		val work = CallWork(listOf(lease), emptyList(), null)
+		val work = Call(listOf(lease), emptyList(), null)
 		gates.execute { guarded(Mono.fromCallable { gates.block("start") }, work).subscribe() }
 		val start = nextGate()
 		work.cutShort()
@@ -252,7 +252,7 @@ internal class CanceledWorkTests {
 		assertHeldUntil(application) { gates.open(start) }
 	}
 
-	private fun guarded(function: Mono<*>, work: CallWork) =
+	private fun guarded(function: Mono<*>, work: Call) =
 		CoroutineCall.guardStart(function, Continuation<Unit>(CoroutineLeases(work)) {}) as Mono<*>
 
 	private fun assertHeldUntil(application: Application, end: () -> Unit) {

@@ -201,7 +201,7 @@ public final class HistoryChecks {
 		checkLoss(closing);
 		CriticalSection section = closing.section();
 		if (closing.believes()) {
-			long until = Math.min(section.keptUntil, section.grant.validUntil);
+			long until = Math.min(section.minimumHoldEnd, section.grant.validUntil);
 			this.kept.put(closing, closing.node().clusterTime(until) - 2 * MS);
 		}
 	}

@@ -25,10 +25,10 @@ import dev.distributedlock.LockLease;
  * get further ones while a call waits.
  */
 @FunctionalInterface
-public interface KeptLeases {
+public interface CallTransaction {
 
 	/** There is no such transaction. */
-	KeptLeases NONE = (key) -> List.of();
+	CallTransaction NONE = (key) -> List.of();
 
 	/**
 	 * Returns the leases for a key. May be called by any thread.

@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
  * locked calls. A part is awaited once it has been abandoned. Otherwise it is background work
  * that the call has started on purpose, and that may never end.
  */
-public final class CallWork {
+public final class Call {
 
 	/**
 	 * How long a result waits for the release. Canceled work usually ends within this
@@ -109,7 +109,7 @@ public final class CallWork {
 	 * @param around the leases of the enclosing calls, innermost first
 	 * @param enclosing the innermost of these calls, if there is one
 	 */
-	public CallWork(List<LockLease> own, List<LockLease> around, @Nullable CallWork enclosing) {
+	public Call(List<LockLease> own, List<LockLease> around, @Nullable Call enclosing) {
 		List<LockLease> all = new ArrayList<>(own);
 		all.addAll(around);
 		this.own = own;
@@ -164,7 +164,7 @@ public final class CallWork {
 	 * not block
 	 * @return the part
 	 */
-	public static Part beginTransaction(@Nullable CallWork owner, Supplier<Duration> limit) {
+	public static Part beginTransaction(@Nullable Call owner, Supplier<Duration> limit) {
 		return (owner != null) ? new Part(owner.parts, 0, limit)
 				: new Part(UNOWNED, UNOWNED_COUNT.incrementAndGet(), limit);
 	}
@@ -328,7 +328,7 @@ public final class CallWork {
 	}
 
 	private void warnOfUnfinishedTransaction(Duration limit) {
-		LoggerFactory.getLogger(CallWork.class)
+		LoggerFactory.getLogger(Call.class)
 			.warn("Lock '{}' is released although a reactive transaction that its canceled call may have begun has "
 					+ "not completed within {} seconds. Next step: look for a commit that hangs, or a transaction that "
 					+ "is neither committed nor rolled back after a cancellation", this.own.get(0).name(),
@@ -336,7 +336,7 @@ public final class CallWork {
 	}
 
 	private Runnable schedule(Duration delay, Runnable task) {
-		return LeaseHooks.of(this.own.get(0)).schedule(delay, task);
+		return LeaseEnding.of(this.own.get(0)).schedule(delay, task);
 	}
 
 	/** Something that can continue after the call that began it has its result. */

@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
  */
 // A decorator may pass on nothing but the request. That tells the registry neither that
 // the lock is one of several, nor a wait limit, because properties override its options.
-public final class DecoratedCalls {
+public final class DecoratedRegistry {
 
 	/** Saves applications without a decorator two lookups for each lock. */
 	private static volatile boolean used;
 
-	private DecoratedCalls() {
+	private DecoratedRegistry() {
 	}
 
 	/** Makes a request of a sequence that does not know the registry's settings yet. */

@@ -23,7 +23,7 @@ import dev.distributedlock.LockRegistry;
  * {@link LockContext}, fencing guards and the commit check all decide by this state.
  * {@code docs/internals/holders.md} has the table.
  */
-public enum LeaseState {
+public enum LeaseOrigin {
 
 	/** The thread has acquired the lease from a {@link LockRegistry}. */
 	ACQUIRED,

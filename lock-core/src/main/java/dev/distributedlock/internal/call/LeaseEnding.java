@@ -32,15 +32,15 @@ import dev.distributedlock.StaleTokenException;
  * The operations on a {@link LockLease} that only the library uses. The leases of the
  * library implement this interface.
  */
-public interface LeaseHooks {
+public interface LeaseEnding {
 
 	/**
 	 * Returns the hooks of a lease.
 	 * @param lease any lease, including those of a custom registry and mocks
 	 * @return the lease itself, or the default hooks if it has none
 	 */
-	static LeaseHooks of(LockLease lease) {
-		if (lease instanceof LeaseHooks hooks) {
+	static LeaseEnding of(LockLease lease) {
+		if (lease instanceof LeaseEnding hooks) {
 			return hooks;
 		}
 		return lease::close;
@@ -89,7 +89,7 @@ public interface LeaseHooks {
 	 * Returns whether this lease is open only because a transaction keeps it.
 	 * @return {@code true} from {@link #keep()} until it is closed
 	 */
-	default boolean isKept() {
+	default boolean isKeptByTransaction() {
 		return false;
 	}
 
