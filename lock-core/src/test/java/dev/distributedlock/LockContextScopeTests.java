@@ -20,7 +20,7 @@ import java.util.List;
 
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.internal.call.CallContext;
-import dev.distributedlock.internal.call.LeaseEnding;
+import dev.distributedlock.internal.call.LeaseReports;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
@@ -49,7 +49,7 @@ class LockContextScopeTests {
 	@Test
 	void allLeasesAreAttachedOrNone() {
 		LockLease broken = (LockLease) Proxy.newProxyInstance(LockLease.class.getClassLoader(),
-				new Class<?>[] { LockLease.class, LeaseEnding.class }, (proxy, method, arguments) -> {
+				new Class<?>[] { LockLease.class, LeaseReports.class }, (proxy, method, arguments) -> {
 					throw new IllegalStateException("planned by test");
 				});
 		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(new InMemoryLockStore()).build()) {

@@ -21,12 +21,9 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import dev.distributedlock.DistributedLockException;
-import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
@@ -34,13 +31,10 @@ import dev.distributedlock.LockSettings;
 import dev.distributedlock.engine.WaitOutcome.Granted;
 import dev.distributedlock.engine.WaitOutcome.Rejected;
 import dev.distributedlock.engine.WaitOutcome.Turn;
-import dev.distributedlock.internal.call.CallContext;
-import dev.distributedlock.internal.call.DecoratedRegistry;
-import dev.distributedlock.internal.call.HeldLeases;
+import dev.distributedlock.internal.call.Call;
 import dev.distributedlock.internal.call.LeaseAccess;
 import dev.distributedlock.internal.call.LockBatches;
 import dev.distributedlock.internal.call.LockSequence;
-import dev.distributedlock.internal.call.Requester;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.internal.hook.HeldPool;
 import dev.distributedlock.internal.hook.LockTracer;
@@ -74,8 +68,6 @@ final class Acquirer implements LockBatches.Factory {
 
 	private final LockSettings settings;
 
-	private final LongSupplier clock;
-
 	private final Reentry reentry;
 
 	private final DeadlockDetector deadlocks;
@@ -97,7 +89,6 @@ final class Acquirer implements LockBatches.Factory {
 		this.listeners = listeners;
 		this.callers = callers;
 		this.settings = settings;
-		this.clock = gate::nanos;
 		this.reentry = reentry;
 		this.deadlocks = deadlocks;
 		this.pools = pools;
@@ -107,21 +98,22 @@ final class Acquirer implements LockBatches.Factory {
 	 * Acquires a lock for the current thread, which blocks until the outcome is known.
 	 */
 	DefaultLockLease acquire(LockRequest request, @Nullable Duration waitLimit, LockTracer tracer) {
-		ResolvedRequest call = call(request, waitLimit, Thread.currentThread());
-		LeaseAccess access = CallContext.access(call.key(), Requester.BLOCKING);
+		Call caller = Call.blocking();
+		ResolvedRequest call = resolve(request, waitLimit, caller, Thread.currentThread());
+		LeaseAccess access = caller.access(call.key());
 		DefaultLockLease lease = this.reentry.reenter(call, access);
 		if (lease != null) {
 			return lease;
 		}
-		return (tracer == LockTracer.NONE) ? acquire(call, access)
-				: tracer.trace(List.of(request), () -> acquire(call, access));
+		return (tracer == LockTracer.NONE) ? acquire(call, access, caller)
+				: tracer.trace(List.of(request), () -> acquire(call, access, caller));
 	}
 
-	private DefaultLockLease acquire(ResolvedRequest call, LeaseAccess access) {
-		Waiter waiter = waiter(call, access, this.gate.pass());
+	private DefaultLockLease acquire(ResolvedRequest call, LeaseAccess access, Call caller) {
+		Waiter waiter = waiter(call, access, caller, this.gate.pass());
 		while (true) {
 			try {
-				DefaultLockLease lease = report(waiter, await(waiter));
+				DefaultLockLease lease = report(waiter, await(waiter, caller));
 				if (lease != null) {
 					return (waiter.decision instanceof Turn) ? this.reentry.useTurn(call, lease) : lease.attached();
 				}
@@ -136,11 +128,12 @@ final class Acquirer implements LockBatches.Factory {
 	}
 
 	/** Acquires a lock without blocking. The lease is not bound to a thread. */
-	CompletionStage<LockLease> acquireAsync(LockRequest request, @Nullable Duration waitLimit, LockTracer tracer) {
+	CompletionStage<LockLease> acquireAsync(LockRequest request, @Nullable Duration waitLimit, Call caller,
+			LockTracer tracer) {
 		ResolvedRequest call;
-		LeaseAccess access = CallContext.access(request.key(), Requester.DETACHED);
+		LeaseAccess access = caller.access(request.key());
 		try {
-			call = call(request, waitLimit, /* thread= */ null);
+			call = resolve(request, waitLimit, caller, /* thread= */ null);
 			CompletionStage<LockLease> nested = this.reentry.reenterAsync(call, access);
 			if (nested != null) {
 				return nested;
@@ -150,22 +143,21 @@ final class Acquirer implements LockBatches.Factory {
 			return CompletableFuture.failedFuture(ex);
 		}
 		CompletableFuture<LockLease> result = tracer.traceAsync(List.of(request));
-		HeldLeases held = CallContext.heldWhileWaiting();
 		if (this.gate.tryPass()) {
-			acquire(waiter(call, access, 0), held, result);
+			acquire(waiter(call, access, caller, 0), caller, result);
 		}
 		else {
-			acquireAfterWakeUp(call, access, held, result);
+			acquireAfterWakeUp(call, access, caller, result);
 		}
 		return result;
 	}
 
-	private void acquireAfterWakeUp(ResolvedRequest call, LeaseAccess access, HeldLeases held,
+	private void acquireAfterWakeUp(ResolvedRequest call, LeaseAccess access, Call caller,
 			CompletableFuture<LockLease> result) {
 		this.gate.passLater((waited) -> {
 			try {
 				if (!result.isDone()) {
-					acquire(waiter(call, access, waited), held, result);
+					acquire(waiter(call, access, caller, waited), caller, result);
 				}
 			}
 			catch (Throwable ex) {
@@ -175,16 +167,16 @@ final class Acquirer implements LockBatches.Factory {
 	}
 
 	@Override
-	public LockBatches create(LockSequence sequence, Predicate<LockKey> held) {
+	public LockBatches create(LockSequence sequence, Call caller) {
 		return new BatchPlanner(this.locks, this.admission, this.gate, this::newBatch, this, this.batchSize, sequence,
-				held);
+				caller);
 	}
 
 	private Batch newBatch(List<ResolvedRequest> calls) {
 		return new Batch(this.locks, this.time, this.commandTimeout, this.rejections, this.callers, this, calls);
 	}
 
-	private void acquire(Waiter waiter, HeldLeases held, CompletableFuture<LockLease> result) {
+	private void acquire(Waiter waiter, Call caller, CompletableFuture<LockLease> result) {
 		try {
 			join(waiter);
 			// The caller may complete the future itself, cancel it, or let it time out.
@@ -193,12 +185,12 @@ final class Acquirer implements LockBatches.Factory {
 			if (waiter.isInLine()) {
 				waiter.decided().thenRun(leaveInTime(waiter));
 			}
-			this.deadlocks.watch(waiter, held);
+			this.deadlocks.watch(waiter, caller);
 			// The chain is complete before the outcome enters it. Otherwise the caller's
 			// actions could run here, and block the calls that waited for a wake-up.
 			CompletableFuture<WaitOutcome> decided = new CompletableFuture<>();
 			var ignored = decided.thenApplyAsync((outcome) -> report(waiter, outcome), this.callers)
-				.whenComplete((lease, failure) -> end(waiter, lease, failure, held, result));
+				.whenComplete((lease, failure) -> end(waiter, lease, failure, caller, result));
 			waiter.decided().thenAccept(decided::complete);
 		}
 		catch (Throwable ex) {
@@ -217,14 +209,14 @@ final class Acquirer implements LockBatches.Factory {
 		});
 	}
 
-	private void end(Waiter waiter, @Nullable DefaultLockLease lease, @Nullable Throwable failure, HeldLeases held,
+	private void end(Waiter waiter, @Nullable DefaultLockLease lease, @Nullable Throwable failure, Call caller,
 			CompletableFuture<LockLease> result) {
 		if (failure != null) {
 			waiter.abandon();
 			result.completeExceptionally(Objects.requireNonNullElse(failure.getCause(), failure));
 		}
 		else if (lease == null) {
-			acquire(waiter.repeat(this.commandTimeout), held, result);
+			acquire(waiter.repeat(this.commandTimeout), caller, result);
 		}
 		else if (waiter.decision instanceof Turn) {
 			this.reentry.useTurnAsync(waiter.call, lease, result);
@@ -234,10 +226,11 @@ final class Acquirer implements LockBatches.Factory {
 		}
 	}
 
-	private Waiter waiter(ResolvedRequest call, LeaseAccess access, long wakeUpNanos) {
+	private Waiter waiter(ResolvedRequest call, LeaseAccess access, Call caller, long wakeUpNanos) {
 		long startedAt = this.time.nanos();
 		Waiter waiter = new Waiter(call, startedAt, startedAt + this.commandTimeout);
 		waiter.access = access;
+		waiter.candidate = caller.isCandidate();
 		waiter.wakeUpNanos = wakeUpNanos;
 		return waiter;
 	}
@@ -250,7 +243,7 @@ final class Acquirer implements LockBatches.Factory {
 		this.reentry.awaitTurn(waiter);
 	}
 
-	private WaitOutcome await(Waiter waiter) {
+	private WaitOutcome await(Waiter waiter, Call caller) {
 
 		if (Thread.currentThread().isInterrupted()) {
 			return this.rejections.interrupted(waiter.request());
@@ -258,7 +251,7 @@ final class Acquirer implements LockBatches.Factory {
 		waiter.pool = heldPool();
 		join(waiter);
 		if (waiter.isInLine()) {
-			this.deadlocks.watch(waiter, CallContext.held());
+			this.deadlocks.watch(waiter, caller);
 		}
 		Runnable resume = (waiter.waiting) ? ContinuationThreads.stepAside() : null;
 		try {
@@ -340,13 +333,12 @@ final class Acquirer implements LockBatches.Factory {
 	}
 
 	/** Resolves the options of a request, and checks that the store supports them. */
-	ResolvedRequest call(LockRequest asked, @Nullable Duration waitLimit, @Nullable Thread thread) {
+	ResolvedRequest resolve(LockRequest asked, @Nullable Duration waitLimit, Call caller, @Nullable Thread thread) {
 		LockRequest request = asked.permits(this.settings.maxHolders(asked.name(), asked.maxHolders()));
-		Duration passedOn = DecoratedRegistry.arrive(this.settings, this.clock);
-		Duration limit = (waitLimit != null) ? waitLimit : passedOn;
 		LockOptions options = this.settings.resolve(request.name(), request.options());
-		ResolvedRequest call = ResolvedRequest.of(request, (limit != null) ? options.withWaitLimit(limit) : options,
-				overdueLimit(request, options), thread);
+		ResolvedRequest call = ResolvedRequest.of(request,
+				(waitLimit != null) ? options.withWaitLimit(waitLimit) : options,
+				overdueLimit(request, options, caller), thread);
 		StoreFeature sharing = (request.maxHolders() == LockRequest.SHARED) ? StoreFeature.SHARED
 				: StoreFeature.PERMITS;
 		if (request.maxHolders() > 1 && !this.traits.has(sharing)) {
@@ -362,11 +354,11 @@ final class Acquirer implements LockBatches.Factory {
 		return call;
 	}
 
-	private OverdueLimit overdueLimit(LockRequest request, LockOptions resolved) {
+	private OverdueLimit overdueLimit(LockRequest request, LockOptions resolved, Call caller) {
 		boolean explicit = request.options().warnAfter() != null
 				|| this.settings.configured(request.name()).warnAfter() != null;
-		OverdueLimit enclosing = (CallContext
-			.find(DefaultLockLease.class::isInstance) instanceof DefaultLockLease outer)
+		OverdueLimit enclosing = (caller
+			.findEnclosing(DefaultLockLease.class::isInstance) instanceof DefaultLockLease outer)
 					? outer.section().waiter.call.warnAfter() : null;
 		return OverdueLimit.of(resolved, explicit, enclosing);
 	}

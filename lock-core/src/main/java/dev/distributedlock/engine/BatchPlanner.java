@@ -22,11 +22,11 @@ import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.internal.call.Call;
 import dev.distributedlock.internal.call.LockBatches;
 import dev.distributedlock.internal.call.LockSequence;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +66,7 @@ final class BatchPlanner implements LockBatches {
 
 	private final LockSequence sequence;
 
-	private final Predicate<LockKey> held;
+	private final Call caller;
 
 	/** The position of the lock at which the last batch was rejected, or -1. */
 	private int rejectedAt = -1;
@@ -76,7 +76,7 @@ final class BatchPlanner implements LockBatches {
 
 	BatchPlanner(LockTable locks, AdmissionControl admission, WakeUpGate gate,
 			Function<List<ResolvedRequest>, Batch> batches, Acquirer acquirer, AdaptiveBatchSize batchSize,
-			LockSequence sequence, Predicate<LockKey> held) {
+			LockSequence sequence, Call caller) {
 		this.locks = locks;
 		this.admission = admission;
 		this.gate = gate;
@@ -84,7 +84,7 @@ final class BatchPlanner implements LockBatches {
 		this.acquirer = acquirer;
 		this.batchSize = batchSize;
 		this.sequence = sequence;
-		this.held = held;
+		this.caller = caller;
 	}
 
 	@Override
@@ -129,7 +129,7 @@ final class BatchPlanner implements LockBatches {
 			}
 		}
 		else if (from > 0 && left(next).isZero() && this.repeated++ < REPETITIONS && isUnused(next.key())) {
-			return this.batches.apply(List.of(this.acquirer.call(next, Duration.ZERO, thread)));
+			return this.batches.apply(List.of(this.acquirer.resolve(next, Duration.ZERO, this.caller, thread)));
 		}
 		this.rejectedAt = -1;
 		this.batchSize.record(next.name(), 1, 0);
@@ -143,13 +143,13 @@ final class BatchPlanner implements LockBatches {
 			if (!isUnused(request.key())) {
 				break;
 			}
-			calls.add(this.acquirer.call(request, left(request), thread));
+			calls.add(this.acquirer.resolve(request, left(request), this.caller, thread));
 		}
 		return calls;
 	}
 
 	private boolean isUnused(LockKey key) {
-		return !this.locks.isWanted(key) && !this.held.test(key);
+		return !this.locks.isWanted(key) && this.caller.access(key).all(key).isEmpty();
 	}
 
 	private Duration left(LockRequest request) {

@@ -77,9 +77,7 @@ final class CriticalSection {
 	/** Completes when the store has responded to the release, or no release is needed. */
 	final CompletableFuture<Outcome> released = new CompletableFuture<>();
 
-	// These three are guarded by the monitor of this object.
-	private List<LossListener> lossListeners = List.of();
-
+	// These two are guarded by the monitor of this object.
 	private boolean lossPublished;
 
 	private boolean endPublished;
@@ -290,8 +288,17 @@ final class CriticalSection {
 		return hasRunningCall() ? Long.MAX_VALUE : Math.max(0, this.minimumHoldEnd - now);
 	}
 
+	/** Returns whether a later call of the transaction must wait for a running one. */
+	boolean isBusyFor(LockRequest wanted) {
+		return !joinsReaders(wanted) && hasRunningCall();
+	}
+
+	boolean isReadersTurn() {
+		return this.turnHolders == LockRequest.SHARED;
+	}
+
 	private boolean joinsReaders(LockRequest wanted) {
-		return wanted.maxHolders() == LockRequest.SHARED && this.turnHolders == LockRequest.SHARED;
+		return wanted.maxHolders() == LockRequest.SHARED && isReadersTurn();
 	}
 
 	/**
@@ -444,16 +451,6 @@ final class CriticalSection {
 		return (reason != null) ? new LockLostEvent(request().name(), key(), this.token, reason) : null;
 	}
 
-	void onLost(DefaultLockLease lease, Consumer<LockLostEvent> listener) {
-		synchronized (this) {
-			if (this.lossListeners.isEmpty()) {
-				this.lossListeners = new ArrayList<>(1);
-			}
-			this.lossListeners.add(new LossListener(lease, listener));
-		}
-		publishLoss(/* here= */ true);
-	}
-
 	/**
 	 * Publishes the loss once: to the holder and, if the section was delivered, to all
 	 * listeners.
@@ -464,15 +461,12 @@ final class CriticalSection {
 		if (event == null) {
 			return;
 		}
-		List<LossListener> pendingEvents;
 		boolean publishToAll;
 		synchronized (this) {
-			pendingEvents = this.lossListeners;
-			this.lossListeners = List.of();
 			publishToAll = this.delivered && !this.lossPublished;
 			this.lossPublished |= publishToAll;
 		}
-		pendingEvents.forEach((listener) -> this.listeners.publishLoss(listener, event));
+		this.leases.forEach((lease) -> lease.publishLoss(event));
 		if (publishToAll) {
 			long now = this.time.nanos();
 			report(here, () -> {
@@ -501,10 +495,6 @@ final class CriticalSection {
 		boolean first = !this.endPublished;
 		this.endPublished = true;
 		return first;
-	}
-
-	/** A loss listener of one of the leases. */
-	record LossListener(DefaultLockLease lease, Consumer<LockLostEvent> listener) {
 	}
 
 }

@@ -31,7 +31,7 @@ import dev.distributedlock.Deadlock;
 import dev.distributedlock.DeadlockDetection;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.internal.call.HeldLeases;
+import dev.distributedlock.internal.call.Call;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreTraits;
@@ -99,12 +99,12 @@ final class DeadlockDetector {
 				(victim, cycle) -> report(victim, cycle, cycle.stream().map(LockMessages::describe)));
 	}
 
-	/** Watches a caller that holds the given leases, until its wait has ended. */
-	void watch(Waiter waiter, HeldLeases held) {
-		if (held != HeldLeases.NONE && this.mode != DeadlockDetection.OFF && waiter.isInLine()) {
-			watch(waiter, DELAY, () -> check(new Wait(waiter, sections(held))));
+	/** Watches a caller that holds other locks, until its wait has ended. */
+	void watch(Waiter waiter, Call caller) {
+		if (this.mode != DeadlockDetection.OFF && waiter.isInLine() && caller.holdsAny()) {
+			watch(waiter, DELAY, () -> check(new Wait(waiter, sections(caller))));
 			if (this.mode == DeadlockDetection.FAIL && this.traits.has(StoreFeature.HOLDER)) {
-				watch(waiter, DistributedDeadlockDetector.DELAY, () -> this.distributed.add(waiter, sections(held)));
+				watch(waiter, DistributedDeadlockDetector.DELAY, () -> this.distributed.add(waiter, sections(caller)));
 			}
 		}
 	}
@@ -112,7 +112,7 @@ final class DeadlockDetector {
 	private void watch(Waiter waiter, long delay, Runnable check) {
 		waiter.decided().thenRun(this.time.after(delay, () -> {
 			// A successor needs no release, only the end of an earlier call.
-			if (waiter.access.kept(waiter.key()).isEmpty()) {
+			if (waiter.access.forTurns(waiter.key()).isEmpty()) {
 				check.run();
 			}
 		}));
@@ -132,9 +132,9 @@ final class DeadlockDetector {
 		this.distributed.removeEnded();
 	}
 
-	private List<CriticalSection> sections(HeldLeases held) {
+	private List<CriticalSection> sections(Call caller) {
 		List<CriticalSection> sections = new ArrayList<>();
-		for (LockLease lease : held.list()) {
+		for (LockLease lease : caller.held()) {
 			if (lease instanceof DefaultLockLease own && own.belongsTo(this.locks)) {
 				sections.add(own.section());
 			}

@@ -16,6 +16,8 @@
 package dev.distributedlock.engine;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -34,15 +36,18 @@ import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StaleTokenException;
 import dev.distributedlock.engine.OutageTracker.Command;
 import dev.distributedlock.internal.call.CallContext;
+import dev.distributedlock.internal.call.CallTransaction;
 import dev.distributedlock.internal.call.LeaseEnding;
 import dev.distributedlock.internal.call.LeaseOrigin;
+import dev.distributedlock.internal.call.LeaseReports;
+import dev.distributedlock.internal.call.LeaseThreads;
 import dev.distributedlock.internal.concurrent.Timeline;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The lease of one acquisition, which is part of a {@link CriticalSection}.
  */
-final class DefaultLockLease implements LockLease, LeaseEnding {
+final class DefaultLockLease implements LockLease, LeaseEnding, LeaseThreads, LeaseReports {
 
 	private static final LockContext.Scope NONE = () -> {
 	};
@@ -71,8 +76,10 @@ final class DefaultLockLease implements LockLease, LeaseEnding {
 
 	private volatile boolean closed;
 
-	/** Whether its call has ended, and a transaction postpones the release. */
-	private volatile boolean kept;
+	/**
+	 * The transaction that postpones the release, once the call of this lease has ended.
+	 */
+	private volatile @Nullable CallTransaction keptBy;
 
 	private volatile boolean unbound;
 
@@ -80,6 +87,9 @@ final class DefaultLockLease implements LockLease, LeaseEnding {
 
 	/** The thread that holds it re-entrantly. */
 	private volatile @Nullable Thread acquirer;
+
+	/** Not notified yet, {@code null} for none. Guarded by the monitor of this object. */
+	private @Nullable List<Consumer<LockLostEvent>> lossListeners;
 
 	/** The end of the minimum hold time before this lease raised it. */
 	long earlierMinimumHoldEnd;
@@ -117,12 +127,16 @@ final class DefaultLockLease implements LockLease, LeaseEnding {
 
 	@Override
 	public boolean isKeptByTransaction() {
-		return this.kept && !this.closed;
+		return this.keptBy != null && !this.closed;
+	}
+
+	@Nullable CallTransaction keptBy() {
+		return this.keptBy;
 	}
 
 	/** Returns whether its call may still be working. */
 	boolean isRunning() {
-		return !this.kept && !this.closed;
+		return this.keptBy == null && !this.closed;
 	}
 
 	boolean isUnbound() {
@@ -166,9 +180,14 @@ final class DefaultLockLease implements LockLease, LeaseEnding {
 	}
 
 	@Override
-	public void keep() {
-		this.kept = true;
-		this.successors.wake(key());
+	public void keepBy(CallTransaction transaction) {
+		this.keptBy = transaction;
+		this.successors.wake(this.section);
+	}
+
+	@Override
+	public void start(Runnable work) {
+		this.callers.execute(work);
 	}
 
 	@Override
@@ -341,7 +360,27 @@ final class DefaultLockLease implements LockLease, LeaseEnding {
 	public void onLost(Consumer<LockLostEvent> listener) {
 		Objects.requireNonNull(listener, "'listener' must not be null");
 		ensureOpen();
-		this.section.onLost(this, listener);
+		synchronized (this) {
+			if (!this.closed) {
+				if (this.lossListeners == null) {
+					this.lossListeners = new ArrayList<>(1);
+				}
+				this.lossListeners.add(listener);
+			}
+		}
+		this.section.publishLoss(/* here= */ true);
+	}
+
+	/** Notifies the listeners of this lease, each of them once. */
+	void publishLoss(LockLostEvent event) {
+		List<Consumer<LockLostEvent>> due;
+		synchronized (this) {
+			due = this.lossListeners;
+			this.lossListeners = null;
+		}
+		if (due != null) {
+			due.forEach((listener) -> this.listeners.publishLoss(this, listener, event));
+		}
 	}
 
 	@Override
@@ -365,6 +404,7 @@ final class DefaultLockLease implements LockLease, LeaseEnding {
 	private synchronized boolean markClosed() {
 		boolean open = !this.closed;
 		this.closed = true;
+		this.lossListeners = null;
 		return open;
 	}
 
@@ -463,7 +503,7 @@ final class DefaultLockLease implements LockLease, LeaseEnding {
 			}
 		});
 		if (!last[0]) {
-			this.successors.wake(key());
+			this.successors.wake(this.section);
 		}
 		return last[0];
 	}

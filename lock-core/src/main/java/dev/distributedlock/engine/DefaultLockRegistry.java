@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 import dev.distributedlock.Deadlock;
@@ -39,7 +40,10 @@ import dev.distributedlock.LockSettings;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.internal.Internal;
 import dev.distributedlock.internal.UniqueIds;
+import dev.distributedlock.internal.call.Call;
+import dev.distributedlock.internal.call.DecoratedRegistry;
 import dev.distributedlock.internal.call.LockSequence;
+import dev.distributedlock.internal.call.LockSource;
 import dev.distributedlock.internal.concurrent.EventQueue;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.internal.concurrent.TimerThread;
@@ -83,6 +87,8 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 
 	private final StoreGateway gateway;
 
+	private final LongSupplier clock;
+
 	private final Engine engine;
 
 	private final LockTable locks;
@@ -117,6 +123,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 		EventDispatcher listeners = new EventDispatcher(all.toList(),
 				new EventQueue((this.time == this.timer) ? this.eventThread : this.time), threads);
 		this.gateway = new StoreGateway(builder.store, builder.storeName, this.time, timeout, rejections, listeners);
+		this.clock = this.gateway.gate()::nanos;
 		HandOver handOver = new HandOver(builder.maxPasses, builder.maxPassTime, builder.asynchronousRelease);
 		Policy policy = new Policy(builder.instance, handOver, TimedWaits.nanos(timeout), this.gateway.traits(),
 				this.time::jitter, builder.mdc ? builder.keys : null);
@@ -140,11 +147,12 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 
 	@Override
 	public LockLease acquire(LockRequest request) {
-		return this.acquirer.acquire(request, null, this.tracer);
+		return this.acquirer.acquire(request, forwarded().waitLimit(), this.tracer);
 	}
 
 	@Override
 	public LockLease acquire(LockRequest request, Duration waitLimit) {
+		forwarded();
 		return this.acquirer.acquire(request, waitLimit, this.tracer);
 	}
 
@@ -160,12 +168,24 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 
 	@Override
 	public CompletionStage<LockLease> acquireAsync(LockRequest request) {
-		return this.acquirer.acquireAsync(request, null, this.tracer);
+		return acquireForwarded(request, null);
 	}
 
 	@Override
 	public CompletionStage<LockLease> acquireAsync(LockRequest request, Duration waitLimit) {
-		return this.acquirer.acquireAsync(request, waitLimit, this.tracer);
+		return acquireForwarded(request, waitLimit);
+	}
+
+	private CompletionStage<LockLease> acquireForwarded(LockRequest request, @Nullable Duration waitLimit) {
+		DecoratedRegistry.Arguments forwarded = forwarded();
+		Call call = forwarded.call();
+		return this.acquirer.acquireAsync(request, (waitLimit != null) ? waitLimit : forwarded.waitLimit(),
+				(call != null) ? call : Call.detached(request), this.tracer);
+	}
+
+	/** Takes over the arguments that have passed a decorator, if there is one. */
+	private DecoratedRegistry.Arguments forwarded() {
+		return DecoratedRegistry.arrive(this.settings, this.clock);
 	}
 
 	/**
@@ -176,15 +196,15 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 	@Internal
 	public LockSequence sequence(List<LockRequest> requests) {
 		boolean oneSpan = this.tracer != LockTracer.NONE && requests.size() > 1;
-		return new LockSequence(oneSpan ? new Untraced(this.acquirer) : this, requests)
-			.limitedBy(this.settings, this.gateway.gate()::nanos)
+		return new LockSequence(new Source(oneSpan), requests).limitedBy(this.settings, this.clock)
 			.batchedBy(this.acquirer)
 			.tracedBy(oneSpan ? this.tracer : LockTracer.NONE);
 	}
 
 	@Override
 	public void requireSupport(LockRequest request) {
-		this.acquirer.call(request, /* waitLimit= */ null, /* thread= */ null);
+		this.acquirer.resolve(request, /* waitLimit= */ null, Call.blocking(),
+				/* thread= */ null);
 	}
 
 	@Override
@@ -289,40 +309,30 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 		return this.engine;
 	}
 
-	/**
-	 * Acquires the individual locks of a sequence, which has one span for all of them.
-	 */
-	private static final class Untraced implements LockRegistry {
+	/** Acquires the individual locks of a sequence. */
+	private final class Source implements LockSource {
 
-		private final Acquirer acquirer;
+		/** Whether the sequence has one span for all of them. */
+		private final boolean oneSpan;
 
-		Untraced(Acquirer acquirer) {
-			this.acquirer = acquirer;
+		Source(boolean oneSpan) {
+			this.oneSpan = oneSpan;
 		}
 
 		@Override
-		public LockLease acquire(LockRequest request) {
-			return this.acquirer.acquire(request, null, LockTracer.NONE);
+		public LockLease acquire(LockRequest request, @Nullable Duration waitLimit) {
+			if (this.oneSpan) {
+				return DefaultLockRegistry.this.acquirer.acquire(request, waitLimit, LockTracer.NONE);
+			}
+			// The public methods, which a test may spy on.
+			return (waitLimit != null) ? DefaultLockRegistry.this.acquire(request, waitLimit)
+					: DefaultLockRegistry.this.acquire(request);
 		}
 
 		@Override
-		public LockLease acquire(LockRequest request, Duration waitLimit) {
-			return this.acquirer.acquire(request, waitLimit, LockTracer.NONE);
-		}
-
-		@Override
-		public Optional<LockLease> tryAcquire(LockRequest request) {
-			throw new UnsupportedOperationException("A sequence needs the reason for a rejection");
-		}
-
-		@Override
-		public CompletionStage<LockLease> acquireAsync(LockRequest request) {
-			return this.acquirer.acquireAsync(request, null, LockTracer.NONE);
-		}
-
-		@Override
-		public CompletionStage<LockLease> acquireAsync(LockRequest request, Duration waitLimit) {
-			return this.acquirer.acquireAsync(request, waitLimit, LockTracer.NONE);
+		public CompletionStage<LockLease> acquireAsync(LockRequest request, @Nullable Duration waitLimit, Call call) {
+			return DefaultLockRegistry.this.acquirer.acquireAsync(request, waitLimit, call,
+					this.oneSpan ? LockTracer.NONE : DefaultLockRegistry.this.tracer);
 		}
 
 	}

@@ -125,10 +125,10 @@ final class EventDispatcher {
 	}
 
 	/** Notifies a holder that its lock was lost, on a dedicated thread. */
-	void publishLoss(CriticalSection.LossListener listener, LockLostEvent loss) {
+	void publishLoss(DefaultLockLease lease, Consumer<LockLostEvent> listener, LockLostEvent loss) {
 		Runnable notification = () -> {
-			if (!listener.lease().isClosed()) {
-				runSafely(listener.listener(), loss);
+			if (!lease.isClosed()) {
+				runSafely(listener, loss);
 			}
 		};
 		try {

@@ -19,7 +19,7 @@ import java.time.Duration;
 
 /**
  * The rules for handing a grant over from one section to the next. They limit how long
- * threads of this JVM may do so before other JVMs get their turn.
+ * threads of this JVM may do so before other JVMs get the lock.
  *
  * @param maxPasses the maximum number of hand-overs, reduced by a quarter if other JVMs
  * are known to wait; 0 for none, which gives strict order across JVMs

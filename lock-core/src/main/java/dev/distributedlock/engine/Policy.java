@@ -18,7 +18,6 @@ package dev.distributedlock.engine;
 import java.util.function.LongUnaryOperator;
 
 import dev.distributedlock.LockKeyDisplay;
-import dev.distributedlock.internal.call.Standby;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreTraits;
@@ -70,8 +69,7 @@ final class Policy {
 	/** Returns the command for all attempts of a bid. */
 	AcquireCommand command(String owner, Waiter waiter) {
 		ResolvedRequest call = waiter.call;
-		boolean waits = !call.triesOnce() && !waiter.tentative
-				&& !(this.standbysPoll && Standby.isStandby(call.request()));
+		boolean waits = !call.triesOnce() && !waiter.tentative && !(this.standbysPoll && waiter.candidate);
 		return new AcquireCommand(call.key(), owner, this.instance, call.firstLease(), waits,
 				(call.triesOnce() || call.bypassesLocalQueue()) ? 1 : this.handOver.tokens(),
 				call.request().maxHolders(), /* tokenFloor= */ 0, call.request().name(), call.outlastsLease());

@@ -32,8 +32,6 @@ import dev.distributedlock.internal.call.CallTransaction;
 import dev.distributedlock.internal.call.LeaseAccess;
 import dev.distributedlock.internal.call.LeaseAccess.OwnHolder;
 import dev.distributedlock.internal.call.LeaseAccess.Relation;
-import dev.distributedlock.internal.call.LeaseAccess.Usable;
-import dev.distributedlock.internal.call.LeaseOrigin;
 import dev.distributedlock.internal.concurrent.Futures;
 import dev.distributedlock.internal.concurrent.Timeline;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +68,7 @@ final class Reentry {
 
 	/** Returns a lease for the current thread, or {@code null} if the call must wait. */
 	@Nullable DefaultLockLease reenter(ResolvedRequest call, LeaseAccess access) {
-		if (access.isEmpty()) {
+		if (access == LeaseAccess.NONE) {
 			return null;
 		}
 		DefaultLockLease enclosing = enclosing(call, access);
@@ -87,7 +85,7 @@ final class Reentry {
 
 	/** Returns a lease without a thread, or {@code null} if the call must wait. */
 	@Nullable CompletionStage<LockLease> reenterAsync(ResolvedRequest call, LeaseAccess access) {
-		if (access.isEmpty()) {
+		if (access == LeaseAccess.NONE) {
 			return null;
 		}
 		DefaultLockLease enclosing = enclosing(call, access);
@@ -108,9 +106,9 @@ final class Reentry {
 
 	/** Returns the lease of the running call that this call is part of. */
 	private @Nullable DefaultLockLease enclosing(ResolvedRequest call, LeaseAccess access) {
-		for (Usable usable : access.usable()) {
-			if (usable.state() != LeaseOrigin.KEPT && usable.lease() instanceof DefaultLockLease lease
-					&& isHeld(lease, usable.state()) && lease.section().isInTurn(lease)) {
+		for (LeaseAccess.Shared shared : access.shared()) {
+			if (shared.lease() instanceof DefaultLockLease lease && isHeld(lease, shared.failsIfLost())
+					&& lease.section().isInTurn(lease)) {
 				if (lease.section().isUpgradeOfTurn(call.request())) {
 					throw this.rejections.upgrade(call.request());
 				}
@@ -120,7 +118,7 @@ final class Reentry {
 		return null;
 	}
 
-	private boolean isHeld(DefaultLockLease lease, LeaseOrigin state) {
+	private boolean isHeld(DefaultLockLease lease, boolean failsIfLost) {
 		if (!lease.belongsTo(this.locks)) {
 			return false;
 		}
@@ -129,7 +127,7 @@ final class Reentry {
 			return true;
 		}
 		lease.expire();
-		if (section.loss != null && state.failsReentryIfLost()) {
+		if (section.loss != null && failsIfLost) {
 			throw LockMessages.notReentered(section, this.time.nanos());
 		}
 		return false;
@@ -138,8 +136,8 @@ final class Reentry {
 	/** Returns the sections that the transactions of a call keep. */
 	private List<CriticalSection> kept(ResolvedRequest call, LeaseAccess access) {
 		List<CriticalSection> sections = new ArrayList<>(1);
-		for (LockLease kept : access.kept(call.key())) {
-			if (kept instanceof DefaultLockLease lease && isHeld(lease, LeaseOrigin.KEPT)) {
+		for (LockLease kept : access.forTurns(call.key())) {
+			if (kept instanceof DefaultLockLease lease && isHeld(lease, /* failsIfLost= */ true)) {
 				if (lease.section().request().maxHolders() > call.request().maxHolders()) {
 					throw this.rejections.upgrade(call.request());
 				}
@@ -161,10 +159,18 @@ final class Reentry {
 	/** Lets a waiter have a turn in a kept section, whenever one becomes free. */
 	void awaitTurn(Waiter waiter) {
 		LeaseAccess access = waiter.access;
-		if (!access.isEmpty() && waiter.isInLine()
-				&& (access.transaction() != CallTransaction.NONE || !access.kept(waiter.key()).isEmpty())) {
-			new Successor(waiter).begin();
+		if (access == LeaseAccess.NONE || !waiter.isInLine()) {
+			return;
 		}
+		TurnWaiter successor = new TurnWaiter(waiter);
+		if (access.transaction() != CallTransaction.NONE) {
+			waiter.decided().thenRun(this.successors.add(access.transaction(), successor));
+		}
+		if (!access.inheritedForTurns().isEmpty()) {
+			waiter.decided().thenRun(this.successors.add(CallTransaction.NONE, successor));
+		}
+		// The earlier call may have ended before this one was added.
+		successor.attempt();
 	}
 
 	/** Prepares the lease of a turn for the current thread. */
@@ -255,22 +261,21 @@ final class Reentry {
 	}
 
 	/** A waiter's attempts to get a turn. */
-	private final class Successor implements Runnable {
+	private final class TurnWaiter implements Successors.Successor {
 
 		private final Waiter waiter;
 
-		Successor(Waiter waiter) {
+		TurnWaiter(Waiter waiter) {
 			this.waiter = waiter;
 		}
 
-		void begin() {
-			this.waiter.decided().thenRun(Reentry.this.successors.add(this.waiter.key(), this));
-			// The earlier call may have ended before this one was registered.
-			run();
+		@Override
+		public LockRequest request() {
+			return this.waiter.request();
 		}
 
 		@Override
-		public void run() {
+		public void attempt() {
 			try {
 				if (this.waiter.isInLine()) {
 					attempt(this.waiter.call);
@@ -292,7 +297,7 @@ final class Reentry {
 			}
 			if (next != Long.MAX_VALUE) {
 				// Only a minimum hold time is left.
-				this.waiter.decided().thenRun(Reentry.this.time.after(next, this));
+				this.waiter.decided().thenRun(Reentry.this.time.after(next, this::attempt));
 			}
 		}
 

@@ -15,53 +15,89 @@
  */
 package dev.distributedlock.engine;
 
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.internal.call.CallTransaction;
 
 /**
  * The waiters that may get a turn in a section that their own transaction keeps. The
  * release of that section would come too late for them. Thread-safe.
  */
-// They are found by key, because the waiter of a fair lock or a permit is not in the line
-// of that section.
+// They are found by key and transaction. The waiter of a fair lock or a permit is not in
+// the line of that section, and the section may not exist yet when it begins to wait.
 final class Successors {
 
-	/** The attempts of each key, oldest first. A set is used only within its bin. */
-	private final Map<LockKey, Set<Runnable>> attempts = new ConcurrentHashMap<>();
+	/** Each queue is in order of arrival, and can be read while it changes. */
+	private final Map<Queue, ConcurrentSkipListMap<Long, Successor>> queues = new ConcurrentHashMap<>();
+
+	private final AtomicLong arrivals = new AtomicLong();
 
 	/**
 	 * Adds a waiter.
-	 * @param attempt tries to get its turn, without blocking
+	 * @param transaction its transaction, {@link CallTransaction#NONE} if it already
+	 * knows the section
 	 * @return an action that removes it
 	 */
-	Runnable add(LockKey key, Runnable attempt) {
-		this.attempts.compute(key, (same, known) -> {
-			Set<Runnable> all = (known != null) ? known : new LinkedHashSet<>();
-			all.add(attempt);
+	Runnable add(CallTransaction transaction, Successor successor) {
+		Queue queue = new Queue(successor.request().key(), transaction);
+		Long number = this.arrivals.incrementAndGet();
+		this.queues.compute(queue, (same, known) -> {
+			ConcurrentSkipListMap<Long, Successor> all = (known != null) ? known : new ConcurrentSkipListMap<>();
+			all.put(number, successor);
 			return all;
 		});
-		return () -> this.attempts.computeIfPresent(key, (same, all) -> {
-			all.remove(attempt);
+		return () -> this.queues.computeIfPresent(queue, (same, all) -> {
+			all.remove(number);
 			return all.isEmpty() ? null : all;
 		});
 	}
 
-	/** Called when a call has ended, and its section stays open. */
-	void wake(LockKey key) {
-		if (this.attempts.containsKey(key)) {
-			List<Runnable> due = new ArrayList<>();
-			this.attempts.computeIfPresent(key, (same, all) -> {
-				due.addAll(all);
-				return all;
-			});
-			due.forEach(Runnable::run);
+	/** Wakes the waiters that can begin, after a call of a section has ended. */
+	void wake(CriticalSection section) {
+		if (this.queues.isEmpty()) {
+			return;
 		}
+		wake(section, CallTransaction.NONE);
+		for (DefaultLockLease lease : section.leases()) {
+			CallTransaction transaction = lease.keptBy();
+			if (transaction != null && transaction != CallTransaction.NONE) {
+				wake(section, transaction);
+			}
+		}
+	}
+
+	private void wake(CriticalSection section, CallTransaction transaction) {
+		Map<Long, Successor> queue = this.queues.get(new Queue(section.key(), transaction));
+		if (queue == null) {
+			return;
+		}
+		for (Successor next : queue.values()) {
+			if (!section.isBusyFor(next.request())) {
+				next.attempt();
+			}
+			// The end of that turn wakes the others.
+			else if (!section.isReadersTurn()) {
+				return;
+			}
+		}
+	}
+
+	/** A waiter for a turn. */
+	interface Successor {
+
+		LockRequest request();
+
+		/** Tries to get a turn, without blocking. */
+		void attempt();
+
+	}
+
+	private record Queue(LockKey key, CallTransaction transaction) {
 	}
 
 }

@@ -83,6 +83,9 @@ final class Waiter implements StoreGateway.Recipient {
 	/** What its caller may use instead of a new grant. */
 	LeaseAccess access = LeaseAccess.NONE;
 
+	/** Whether its caller is a candidate in an election. */
+	boolean candidate;
+
 	/** Stops counting it as a web server thread; {@code null} if it is not counted. */
 	private @Nullable Runnable leaveServer;
 
@@ -126,6 +129,7 @@ final class Waiter implements StoreGateway.Recipient {
 		Waiter next = new Waiter(this.call, this.startedAt, this.startedAt + commandTimeout);
 		next.repeated = true;
 		next.access = this.access;
+		next.candidate = this.candidate;
 		next.wakeUpNanos = this.wakeUpNanos;
 		return next;
 	}

@@ -22,8 +22,8 @@
  * <li>Assembly: {@code LockRegistryBuilder}, {@code Engine}, {@code LockFactory},
  * {@code Policy}, {@code OwnerIds}, {@code Shutdown}.
  * <li>The caller's side: {@code Acquirer}, {@code ResolvedRequest}, {@code Reentry},
- * {@code DefaultLockLease}, {@code WaitLimits}, {@code TimedWaits},
- * {@code ContinuationThreads}.
+ * {@code Successors}, {@code DefaultLockLease}, {@code WaitLimits}, {@code WakeUpGate},
+ * {@code TimedWaits}, {@code ContinuationThreads}.
  * <li>Calls with several locks: {@code BatchPlanner}, {@code Batch},
  * {@code AdaptiveBatchSize}.
  * <li>The state of a key: {@code LockTable}, {@code LocalLock}, {@code Waiter},

@@ -16,6 +16,7 @@
 package dev.distributedlock.leader;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -31,9 +32,10 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.internal.Internal;
+import dev.distributedlock.internal.call.Call;
 import dev.distributedlock.internal.call.CallContext;
+import dev.distributedlock.internal.call.DecoratedRegistry;
 import dev.distributedlock.internal.call.LeaseEnding;
-import dev.distributedlock.internal.call.Standby;
 import dev.distributedlock.internal.concurrent.DaemonThreads;
 import dev.distributedlock.internal.concurrent.Futures;
 import dev.distributedlock.internal.concurrent.Timeline;
@@ -139,7 +141,7 @@ public final class LeaderElection implements AutoCloseable {
 		this.registry = registry;
 		// Defaults for critical sections must not end a leadership or delay the next one.
 		this.request = LockRequest.of(name)
-			.waitTime(Standby.WAIT_TIME)
+			.waitTime(ChronoUnit.FOREVER.getDuration())
 			.renew(true)
 			.maxHold(Duration.ZERO)
 			.warnAfter(Duration.ZERO)
@@ -291,7 +293,8 @@ public final class LeaderElection implements AutoCloseable {
 
 	private CompletableFuture<LockLease> ask() {
 		try {
-			return this.registry.acquireAsync(this.request).toCompletableFuture();
+			return DecoratedRegistry.acquireAsync(this.registry, this.request, Call.ofCandidate(this.request))
+				.toCompletableFuture();
 		}
 		// For example, a lazily created store is not reachable yet.
 		catch (RuntimeException | Error ex) {

@@ -34,6 +34,7 @@ import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.StaleTokenException;
 import dev.distributedlock.internal.call.LeaseEnding;
+import dev.distributedlock.internal.call.LeaseReports;
 import dev.distributedlock.internal.concurrent.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 // The election closes its lease when the leadership ends. For code that is still running,
 // the lock is lost then, not released: another instance may lead already. Its listeners
 // are kept here because the registry forgets those of a closed lease.
-final class LeadershipLease implements LockLease, LeaseEnding {
+final class LeadershipLease implements LockLease, LeaseEnding, LeaseReports {
 
 	private final LockLease lock;
 
@@ -162,12 +163,12 @@ final class LeadershipLease implements LockLease, LeaseEnding {
 
 	@Override
 	public void staleWrite(StaleTokenException rejection) {
-		LeaseEnding.of(this.lock).staleWrite(rejection);
+		LeaseReports.of(this.lock).staleWrite(rejection);
 	}
 
 	@Override
 	public Map<String, String> mdc() {
-		return LeaseEnding.of(this.lock).mdc();
+		return LeaseReports.of(this.lock).mdc();
 	}
 
 	/** Does not end the leadership. */

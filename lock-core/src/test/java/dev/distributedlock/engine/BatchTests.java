@@ -182,7 +182,8 @@ class BatchTests {
 				assertThat(leases.all().get(2).token()).isEqualTo(outer.token());
 				assertThat(LockContext.leases()).hasSize(6).startsWith(leases.all().get(4));
 			}
-			try (LockLeases leases = granted(this.locks.sequence(requests).acquireForCall(Runnable::run))) {
+			try (LockLeases leases = granted(
+					this.locks.sequence(requests).acquireFor(Registries.asyncMethod(requests), Runnable::run))) {
 				assertThat(leases.all().get(2).token()).isEqualTo(outer.token());
 			}
 		}

@@ -23,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 
 import dev.distributedlock.DeadlockDetection;
 import dev.distributedlock.LockBusyException;
-import dev.distributedlock.LockContext;
 import dev.distributedlock.LockDeadlockException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLeases;
@@ -34,7 +33,6 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.engine.FaultyStore.Fault;
 import dev.distributedlock.engine.FaultyStore.Operation;
-import dev.distributedlock.internal.call.CallContext;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -309,9 +307,7 @@ class DeadlockDetectorTests {
 		}
 
 		CompletableFuture<LockLease> wants(LockRequest request) {
-			try (LockContext.Scope scope = CallContext.holdWhileWaiting(List.of(this.held))) {
-				return this.instance.acquireAsync(request).toCompletableFuture();
-			}
+			return Registries.acquireHolding(this.instance, request, List.of(this.held));
 		}
 
 		static LockRequest request(String name) {

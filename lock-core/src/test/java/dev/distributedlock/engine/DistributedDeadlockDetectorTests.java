@@ -30,7 +30,6 @@ import java.util.stream.IntStream;
 
 import dev.distributedlock.Deadlock;
 import dev.distributedlock.DeadlockDetection;
-import dev.distributedlock.LockContext;
 import dev.distributedlock.LockDeadlockException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
@@ -41,7 +40,6 @@ import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.StoredLock;
-import dev.distributedlock.internal.call.CallContext;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.DelegatingLockStore;
@@ -413,9 +411,7 @@ class DistributedDeadlockDetectorTests {
 
 		Call wants(LockRequest request) {
 			LockRequest patient = request.waitTime(Duration.ofMinutes(8));
-			try (LockContext.Scope scope = CallContext.holdWhileWaiting(this.held)) {
-				this.wait = this.instance.acquireAsync(patient).toCompletableFuture();
-			}
+			this.wait = Registries.acquireHolding(this.instance, patient, this.held);
 			this.waiter = this.instance.engine()
 				.locks()
 				.waiters()

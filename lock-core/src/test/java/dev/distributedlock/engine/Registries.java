@@ -18,12 +18,19 @@ package dev.distributedlock.engine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
+import dev.distributedlock.LockRegistry;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.internal.call.Call;
+import dev.distributedlock.internal.call.CallTransaction;
+import dev.distributedlock.internal.call.DecoratedRegistry;
+import dev.distributedlock.internal.call.Enclosing;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.assertj.core.api.SoftAssertions;
@@ -97,6 +104,20 @@ final class Registries implements AfterEachCallback {
 		left.assertThat(this.all).extracting(Diagnostics::of).as("registries").allMatch(Diagnostics.IDLE::equals);
 		left.assertThat(this.time.plannedTasks()).as("timers").isZero();
 		left.assertAll();
+	}
+
+	/**
+	 * Requests a lock for a call that holds others while it waits, without sharing them.
+	 */
+	static CompletableFuture<LockLease> acquireHolding(LockRegistry registry, LockRequest request,
+			List<LockLease> held) {
+		Call call = Call.detached(List.of(), new Enclosing(held, null));
+		return DecoratedRegistry.acquireAsync(registry, request, call).toCompletableFuture();
+	}
+
+	/** Returns the call of a reactive method without a parent or a transaction. */
+	static Call asyncMethod(List<LockRequest> requests) {
+		return Call.ofMethod(requests, Enclosing.NONE, CallTransaction.NONE);
 	}
 
 }

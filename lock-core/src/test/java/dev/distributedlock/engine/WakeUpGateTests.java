@@ -23,14 +23,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
-import dev.distributedlock.LockContext;
 import dev.distributedlock.LockInterruptedException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.engine.FaultyStore.Operation;
-import dev.distributedlock.internal.call.CallContext;
-import dev.distributedlock.internal.call.LeaseAccess;
+import dev.distributedlock.internal.call.Call;
+import dev.distributedlock.internal.call.CallTransaction;
+import dev.distributedlock.internal.call.DecoratedRegistry;
+import dev.distributedlock.internal.call.Enclosing;
 import dev.distributedlock.internal.call.LeaseEnding;
 import dev.distributedlock.store.DelegatingLockStore;
 import dev.distributedlock.store.StoreSleep;
@@ -86,14 +87,13 @@ class WakeUpGateTests {
 	void parallelCallsOfATransactionTakeTurnsAfterAWakeUp() {
 		List<LockLease> kept = new CopyOnWriteArrayList<>();
 		CompletionStage<LockLease> first = this.registry.acquireAsync(ORDER);
-		CompletionStage<LockLease> second;
-		try (LockContext.Scope scope = CallContext.request(ORDER.key(), LeaseAccess.NONE.in((key) -> kept))) {
-			second = this.registry.acquireAsync(ORDER.waitTime(Duration.ofMinutes(1)));
-		}
+		CallTransaction transaction = () -> kept;
+		CompletionStage<LockLease> second = DecoratedRegistry.acquireAsync(this.registry,
+				ORDER.waitTime(Duration.ofMinutes(1)), Call.ofMethod(List.of(ORDER), Enclosing.NONE, transaction));
 		wakeUpSlowly();
 		try (LockLease lease = Registries.granted(first)) {
 			kept.add(lease);
-			LeaseEnding.of(lease).keep();
+			LeaseEnding.of(lease).keepBy(transaction);
 			Registries.granted(second).close();
 		}
 	}

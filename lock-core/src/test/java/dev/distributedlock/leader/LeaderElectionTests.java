@@ -39,8 +39,9 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.UndeclaredFailure;
 import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.internal.call.Call;
 import dev.distributedlock.internal.call.CallContext;
-import dev.distributedlock.internal.call.Requester;
+import dev.distributedlock.internal.call.LeaseAccess;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;
@@ -210,8 +211,8 @@ class LeaderElectionTests {
 		try (LockContext.Scope scope = first.attach().orElseThrow()) {
 			LockLease lease = LockContext.current();
 			lease.ensureValid();
-			assertThat(CallContext.access(lease.key(), Requester.BLOCKING).usable()).isNotEmpty()
-				.allMatch((usable) -> usable.state().failsReentryIfLost());
+			assertThat(Call.blocking().access(lease.key()).shared()).isNotEmpty()
+				.allMatch(LeaseAccess.Shared::failsIfLost);
 			first.close();
 			assertThatExceptionOfType(LockLostException.class).isThrownBy(lease::ensureValid)
 				.withMessageContaining("no longer leads 'feed'");

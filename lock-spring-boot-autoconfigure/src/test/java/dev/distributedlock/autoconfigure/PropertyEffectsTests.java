@@ -46,6 +46,7 @@ import dev.distributedlock.fencing.jdbc.JdbcFencingGuard;
 import dev.distributedlock.interceptor.call.DistributedLockAdvisor;
 import dev.distributedlock.interceptor.call.TransactionLockAdvisor;
 import dev.distributedlock.internal.Sha256;
+import dev.distributedlock.internal.call.Call;
 import dev.distributedlock.leader.LeaderElection;
 import dev.distributedlock.store.DelegatingLockStore;
 import dev.distributedlock.store.LockStore;
@@ -218,8 +219,8 @@ class PropertyEffectsTests {
 
 	private static Function<AssertableWebApplicationContext, ?> resolved(String option) {
 		return registry("acquirer").andThen((acquirer) -> {
-			Object call = ReflectionTestUtils.invokeMethod(acquirer, "call", ORDER, Duration.ofDays(1),
-					Thread.currentThread());
+			Object call = ReflectionTestUtils.invokeMethod(acquirer, "resolve", ORDER, Duration.ofDays(1),
+					Call.blocking(), Thread.currentThread());
 			return ReflectionTestUtils.getField(call, option);
 		});
 	}

@@ -31,7 +31,7 @@ import dev.distributedlock.LockKeyDisplay;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.StaleTokenException;
-import dev.distributedlock.internal.call.LeaseEnding;
+import dev.distributedlock.internal.call.LeaseReports;
 
 /**
  * The fencing token of a grant, together with its lock. Tokens of different locks cannot
@@ -175,7 +175,7 @@ public record FencingToken(String lockName, LockKey key, long value) {
 
 	private StaleTokenException reported(StaleTokenException rejection) {
 		LockContext.find((lease) -> of(lease).equals(this))
-			.ifPresent((lease) -> LeaseEnding.of(lease).staleWrite(rejection));
+			.ifPresent((lease) -> LeaseReports.of(lease).staleWrite(rejection));
 		return rejection;
 	}
 

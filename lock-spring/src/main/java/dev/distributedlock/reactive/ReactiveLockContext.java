@@ -18,6 +18,7 @@ package dev.distributedlock.reactive;
 import java.util.List;
 
 import dev.distributedlock.LockLease;
+import dev.distributedlock.internal.call.Enclosing;
 import dev.distributedlock.internal.reactive.ReactorLeases;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
@@ -42,7 +43,7 @@ public final class ReactiveLockContext {
 	 * @return the leases, innermost first; empty if the chain does not run under a lock
 	 */
 	public static List<LockLease> leases(ContextView context) {
-		return ReactorLeases.leases(context);
+		return ReactorLeases.of(context).leases();
 	}
 
 	/**
@@ -52,7 +53,7 @@ public final class ReactiveLockContext {
 	 * @return the context, in which these leases replace any earlier ones
 	 */
 	public static Context put(Context context, List<LockLease> leases) {
-		return ReactorLeases.put(context, leases, /* work= */ null);
+		return ReactorLeases.put(context, new Enclosing(List.copyOf(leases), ReactorLeases.of(context).call()));
 	}
 
 }

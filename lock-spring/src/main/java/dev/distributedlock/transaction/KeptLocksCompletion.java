@@ -16,6 +16,7 @@
 package dev.distributedlock.transaction;
 
 import dev.distributedlock.LockContext;
+import dev.distributedlock.internal.call.CallTransaction;
 
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -53,7 +54,8 @@ final class KeptLocksCompletion implements TransactionSynchronization {
 				return completion.locks;
 			}
 		}
-		KeptLocks locks = new KeptLocks(losses, TransactionSynchronizationManager.getCurrentTransactionName());
+		KeptLocks locks = new KeptLocks(losses, TransactionSynchronizationManager.getCurrentTransactionName(),
+				CallTransaction.NONE);
 		KeptLocksCompletion completion = new KeptLocksCompletion(locks);
 		TransactionSynchronizationManager.registerSynchronization(completion);
 		CURRENT.set(completion);

@@ -17,12 +17,8 @@ package dev.distributedlock.transaction;
 
 import java.lang.reflect.Method;
 
-import dev.distributedlock.interceptor.call.CoroutineCall;
-import dev.distributedlock.interceptor.call.LockedFlows;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
-import dev.distributedlock.interceptor.declaration.ReturnStyle;
 import org.aopalliance.intercept.MethodInterceptor;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.core.Ordered;
@@ -31,9 +27,7 @@ import org.springframework.core.Ordered;
  * Runs inside the transaction advice of a locked method. Observes whether a method with
  * {@code REQUIRES_NEW} or {@code NOT_SUPPORTED} has suspended the caller's transaction,
  * which then does not keep its locks. Updates the entities that were read before the
- * locks. Gives a {@code Flow} its leases back, because that advice collects it in a new
- * coroutine, and guards the start of a suspending function, because that advice moves it
- * to another thread.
+ * locks.
  */
 // Has the same order as the transaction advice. Among advisors with equal order, the one
 // defined first runs first, and this one is defined after the transaction advisor.
@@ -55,21 +49,15 @@ public final class OwnTransactionAdvisor extends StaticMethodMatcherPointcutAdvi
 		setClassFilter((type) -> !operations.of(type).isEmpty());
 		setAdvice((MethodInterceptor) (invocation) -> {
 			OwnTransactions.entered(invocation);
-			Object result = invocation.proceed();
-			@Nullable Object[] arguments = invocation.getArguments();
-			return switch (operations.of(invocation).returns()) {
-				case FLOW -> LockedFlows.rejoin(result);
-				case COROUTINE -> CoroutineCall.guardStart(result, arguments[arguments.length - 1]);
-				default -> result;
-			};
+			return invocation.proceed();
+
 		});
 	}
 
 	@Override
 	public boolean matches(Method method, Class<?> targetClass) {
 		return this.operations.find(method, targetClass)
-			.filter((locked) -> locked.returns() == ReturnStyle.FLOW || locked.returns() == ReturnStyle.COROUTINE
-					|| this.own.areDeclared(method, targetClass)
+			.filter((locked) -> this.own.areDeclared(method, targetClass)
 					|| (HeldConnections.JPA && this.own.enclosing(method, targetClass) != null))
 			.isPresent();
 	}

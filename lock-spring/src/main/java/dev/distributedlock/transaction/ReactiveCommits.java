@@ -28,6 +28,7 @@ import java.util.function.BooleanSupplier;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.internal.call.Call;
 import dev.distributedlock.internal.call.CallContext;
+import dev.distributedlock.internal.call.CallParts;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.TransactionExecution;
@@ -66,7 +67,7 @@ final class ReactiveCommits implements TransactionExecutionListener {
 
 	@Override
 	public void beforeBegin(TransactionExecution transaction) {
-		this.running.put(transaction, new Running(transaction, CallContext.work()));
+		this.running.put(transaction, new Running(transaction, CallContext.call()));
 	}
 
 	@Override
@@ -101,7 +102,7 @@ final class ReactiveCommits implements TransactionExecutionListener {
 
 	private void end(TransactionExecution transaction) {
 		Running known = this.running.remove(transaction);
-		Call.Part part = (known != null) ? known.part : null;
+		CallParts.Part part = (known != null) ? known.part : null;
 		if (part != null) {
 			part.end();
 		}
@@ -111,26 +112,26 @@ final class ReactiveCommits implements TransactionExecutionListener {
 
 		private final WeakReference<TransactionExecution> transaction;
 
-		private final @Nullable Call work;
+		private final @Nullable Call call;
 
-		/** Includes those of a blocking call, which has no {@link Call}. */
+		/** Includes those of a blocking call, which only the thread knows. */
 		private final Set<LockLease> leases = new LinkedHashSet<>(CallContext.checkedAtCommit());
 
 		private final BooleanSupplier cutShort;
 
-		private volatile Call.@Nullable Part part;
+		private volatile CallParts.@Nullable Part part;
 
 		private volatile boolean committing;
 
-		Running(TransactionExecution transaction, @Nullable Call work) {
+		Running(TransactionExecution transaction, @Nullable Call call) {
 			this.transaction = new WeakReference<>(transaction);
-			this.work = work;
-			this.leases.addAll((work != null) ? work.leases() : List.of());
-			this.cutShort = (work != null) ? work.cutShortFromNow() : () -> false;
+			this.call = call;
+			this.leases.addAll((call != null) ? call.forNested().leases() : List.of());
+			this.cutShort = (call != null) ? call.parts().cutShortFromNow() : () -> false;
 		}
 
 		void begin() {
-			this.part = Call.beginTransaction(this.work, this::limit);
+			this.part = CallParts.addTransaction(this.call, this::limit);
 		}
 
 		private Duration limit() {

@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 
 import dev.distributedlock.LockLease;
-import dev.distributedlock.internal.call.LeaseEnding;
+import dev.distributedlock.internal.call.LeaseThreads;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.reactive.ReactiveLockContext;
 import org.jspecify.annotations.Nullable;
@@ -98,7 +98,7 @@ final class ReactiveKeptLocks implements TransactionSynchronization, Ordered {
 	private void watch() {
 		LockLease any = this.locks.first();
 		this.stopWatching = (any == null || this.locks.isOver()) ? null
-				: LeaseEnding.of(any).schedule(WATCH_PERIOD, () -> {
+				: LeaseThreads.of(any).schedule(WATCH_PERIOD, () -> {
 					if (hasEnded()) {
 						var ignored = release(STATUS_ROLLED_BACK);
 					}

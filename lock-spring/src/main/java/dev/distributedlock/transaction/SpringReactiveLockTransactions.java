@@ -30,7 +30,6 @@ import dev.distributedlock.interceptor.call.ReactiveLockTransactions;
 import dev.distributedlock.internal.call.Call;
 import dev.distributedlock.internal.call.CallContext;
 import dev.distributedlock.internal.call.CallTransaction;
-import dev.distributedlock.internal.call.HeldLeases;
 import dev.distributedlock.internal.hook.LockTransactions.Release;
 import dev.distributedlock.reactive.ReactiveLockContext;
 import org.aopalliance.intercept.MethodInvocation;
@@ -83,11 +82,11 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 				Set<TransactionSynchronization> callbacks = transaction.getSynchronizations();
 				if (!transaction.isActualTransactionActive() || callbacks == null) {
 					TransactionChain suspended = this.chains.get(transaction);
-					return (suspended != null) ? suspended : Active.NONE;
+					return (suspended != null) ? new Suspended(suspended) : Active.NONE;
 				}
 				TransactionChain chain = this.chains.computeIfAbsent(transaction, (key) -> new TransactionChain());
 				KeptLocks kept = chain.ofCurrentTransaction(transaction, callbacks, this.losses);
-				List<String> locks = notHeld(requests, chain::of, context);
+				List<String> locks = notHeld(requests, chain::leasesOf, context);
 				String name = transaction.getCurrentTransactionName();
 				Runnable warning = () -> this.notice.report(call, locks, name);
 				if (suspending == null) {
@@ -98,9 +97,9 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 	}
 
 	@Override
-	public Context watch(Context context, Call work) {
-		PublisherTransactions transactions = new PublisherTransactions(work.leases(), this.losses);
-		work.inTransactionIf(transactions::isAnyActive);
+	public Context watch(Context context, Call call) {
+		PublisherTransactions transactions = new PublisherTransactions(call.forNested().leases(), this.losses);
+		call.parts().inTransactionIf(transactions::isAnyActive);
 		return new WatchedContext(context, transactions);
 	}
 
@@ -144,13 +143,28 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 		}
 
 		@Override
-		public Context watch(Context context, Call work) {
-			return SpringReactiveLockTransactions.this.watch(context, work);
+		public Context watch(Context context, Call call) {
+			return SpringReactiveLockTransactions.this.watch(context, call);
 		}
 
 		@Override
 		public ReactiveLockTransactions ofCoroutines() {
 			return SpringReactiveLockTransactions.this.ofCoroutines(this);
+		}
+
+	}
+
+	/**
+	 * The transactions of a call while all of them are suspended. They keep no further
+	 * locks.
+	 *
+	 * @param leases the leases that they already have
+	 */
+	private record Suspended(CallTransaction leases) implements Active {
+
+		@Override
+		public Release join(List<LockLease> granted) {
+			return Release.AT_ONCE;
 		}
 
 	}
@@ -190,13 +204,8 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 		}
 
 		@Override
-		public CallTransaction kept() {
+		public CallTransaction leases() {
 			return this.chain;
-		}
-
-		@Override
-		public HeldLeases held() {
-			return this.chain.held();
 		}
 
 		@Override

@@ -21,20 +21,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
-import dev.distributedlock.interceptor.call.ReactiveLockTransactions.Active;
 import dev.distributedlock.internal.call.CallTransaction;
-import dev.distributedlock.internal.call.HeldLeases;
-import dev.distributedlock.internal.hook.LockTransactions.Release;
 
 import org.springframework.transaction.reactive.TransactionContext;
 import org.springframework.transaction.reactive.TransactionSynchronization;
 
 /**
  * The locks of a reactive transaction and of those that it has suspended. A call may have
- * a turn under any of them, as it may on a thread. By itself, a chain keeps no further
- * locks, which is what a call needs while all transactions are suspended.
+ * a turn under any of them, as it may on a thread.
  */
-final class TransactionChain implements CallTransaction, Active {
+final class TransactionChain implements CallTransaction {
 
 	private final List<KeptLocks> transactions = new CopyOnWriteArrayList<>();
 
@@ -51,30 +47,25 @@ final class TransactionChain implements CallTransaction, Active {
 				return kept.locks();
 			}
 		}
-		KeptLocks locks = new KeptLocks(losses, context.getCurrentTransactionName());
+		KeptLocks locks = new KeptLocks(losses, context.getCurrentTransactionName(), this);
 		callbacks.add(new ReactiveKeptLocks(locks, context, () -> this.transactions.remove(locks)));
 		this.transactions.add(locks);
 		return locks;
 	}
 
 	@Override
-	public List<LockLease> of(LockKey key) {
+	public List<LockLease> leasesOf(LockKey key) {
 		return this.transactions.stream().flatMap((locks) -> locks.leases(key).stream()).toList();
 	}
 
 	@Override
-	public CallTransaction kept() {
-		return this;
+	public List<LockLease> leases() {
+		return this.transactions.stream().flatMap((locks) -> locks.leases().stream()).toList();
 	}
 
 	@Override
-	public HeldLeases held() {
-		return this.transactions.stream().map(KeptLocks::held).reduce(HeldLeases.NONE, HeldLeases::and);
-	}
-
-	@Override
-	public Release join(List<LockLease> leases) {
-		return Release.AT_ONCE;
+	public boolean hasLeases() {
+		return this.transactions.stream().anyMatch((locks) -> locks.first() != null);
 	}
 
 }

@@ -18,19 +18,14 @@ package dev.distributedlock.internal.call;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 
 import dev.distributedlock.LockBusyException;
-import dev.distributedlock.LockContext;
-import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.internal.concurrent.Futures;
@@ -51,11 +46,7 @@ final class AsyncLockSequence {
 
 	private final Executor user;
 
-	/** What the caller may use instead of a new grant, by key. */
-	private final Map<LockKey, LeaseAccess> access = new HashMap<>();
-
-	/** What the caller holds until this sequence has ended. */
-	private final HeldLeases held;
+	private final Call call;
 
 	/**
 	 * Presized for all leases, because an allocation after a grant could run out of
@@ -70,32 +61,17 @@ final class AsyncLockSequence {
 	/** The number of steps that were requested and have not returned. */
 	private final AtomicInteger steps = new AtomicInteger();
 
-	/**
-	 * Creates a sequence for a call on the current thread.
-	 * @param access returns what the call may use instead of a new grant
-	 */
-	AsyncLockSequence(LockSequence sequence, Function<LockKey, LeaseAccess> access, Executor user) {
+	AsyncLockSequence(LockSequence sequence, Call call, Executor user) {
 		this.sequence = sequence;
-		List<LockRequest> requests = sequence.requests();
-		this.batches = (requests.size() > 1) ? sequence.batches(this::mayReenter) : LockBatches.NONE;
+		this.call = call;
+		int locks = sequence.requests().size();
+		this.batches = (locks > 1) ? sequence.batches(call) : LockBatches.NONE;
 		// Deadlock detection reads them on another thread.
-		this.leases = Collections.synchronizedList(new ArrayList<>(requests.size()));
+		this.leases = Collections.synchronizedList(new ArrayList<>(locks));
+		call.acquiresInto(this.leases);
 		this.acquired = new LeaseGroup(this.leases);
 		this.user = user;
-		this.held = CallContext.heldWhileWaiting();
-		for (LockRequest request : requests) {
-			this.access.put(request.key(), access.apply(request.key()));
-		}
 		this.result = sequence.startResult();
-	}
-
-	private LeaseAccess access(LockKey key) {
-		return this.access.getOrDefault(key, LeaseAccess.NONE);
-	}
-
-	private boolean mayReenter(LockKey key) {
-		LeaseAccess access = access(key);
-		return !access.usable().isEmpty() || !access.transaction().of(key).isEmpty();
 	}
 
 	CompletableFuture<LeaseGroup> start() {
@@ -220,24 +196,13 @@ final class AsyncLockSequence {
 		}
 	}
 
-	/** Requests a lock on behalf of the caller, whichever thread runs this step. */
 	private CompletionStage<LockLease> attempt(LockRequest request, @Nullable Duration left) {
-		try (LockContext.Scope caller = CallContext.request(request.key(), access(request.key()));
-				LockContext.Scope wait = CallContext.holdWhileWaiting(held())) {
-			return this.sequence.send(request, (registry) -> (left != null) ? registry.acquireAsync(request, left)
-					: registry.acquireAsync(request));
+		try {
+			return this.sequence.send(request, left, this.call);
 		}
 		catch (Throwable ex) {
 			return CompletableFuture.failedFuture(ex);
 		}
-	}
-
-	/**
-	 * Returns what stays held until the next lock is granted. The caller never re-enters
-	 * the locks of this sequence, but others may wait for them.
-	 */
-	private HeldLeases held() {
-		return this.leases.isEmpty() ? this.held : this.held.and(() -> List.copyOf(this.leases));
 	}
 
 	private void attempted(@Nullable LockLease lease, @Nullable Throwable failure) {

@@ -16,38 +16,48 @@
 package dev.distributedlock.internal.call;
 
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
+import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
-import dev.distributedlock.internal.Causes;
+import dev.distributedlock.LockRegistry;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.internal.call.CallParts.Part;
 import dev.distributedlock.internal.concurrent.Futures;
 import dev.distributedlock.internal.concurrent.Timeline;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
- * The work of one call of a publisher or a coroutine, which keeps the call's locks until
- * all of it has ended. Thread-safe.
+ * One call that requests locks. Answers which leases it may use instead of a new grant,
+ * and when its work has ended. Thread-safe.
  */
 /*-
- * A result does not prove that the work has ended. Whoever cancels a publisher or one of
- * Spring's coroutines, including a timeout within the call, does not wait for it. What can
- * continue after that is registered as a Part: coroutines, reactive transactions, and nested
- * locked calls. A part is awaited once it has been abandoned. Otherwise it is background work
- * that the call has started on purpose, and that may never end.
+ * state      meaning                                       next
+ *
+ * WAITING    it requests its locks                         begin: RUNNING; withdraw: WITHDRAWN
+ * WITHDRAWN  its caller has left, and its work never runs
+ * RUNNING    its work runs, and the caller waits for it    abandon, end: ABANDONED
+ * ABANDONED  nobody waits, but the work may continue       cancel: CANCELED
+ * CANCELED   all of its work was asked to stop             cancelAfterLoss: LOST
+ * LOST       the same, because a lock was lost
+ *
+ * A call that has begun moves only down this table, and may skip rows. In each of these states,
+ * end() releases the locks as soon as none of its CallParts is awaited. An abandoned call is
+ * itself an awaited part of its parent.
+ *
+ * A publisher keeps its call in the Reactor context, and a coroutine in its own context. Blocking
+ * code and acquireAsync manage their leases themselves, so their calls remain WAITING: the thread
+ * has their leases, and the call ends when the caller closes them.
  */
 public final class Call {
 
@@ -57,77 +67,314 @@ public final class Call {
 	 */
 	private static final Duration RESULT_DELAY = Duration.ofMillis(100);
 
-	/**
-	 * How long a cancellation may take to reach a part. Each conversion between a flow
-	 * and a publisher passes it on asynchronously.
-	 */
-	private static final Duration CANCELLATION_DELAY = Duration.ofSeconds(1);
+	private final Kind kind;
 
-	private static final Duration UNLIMITED = ChronoUnit.FOREVER.getDuration();
+	private final Enclosing parent;
 
-	/** How often a limit is checked. The end of a transaction is not always reported. */
-	private static final Duration RECHECK = Duration.ofMillis(100);
+	private final CallTransaction transaction;
 
-	/** The transactions whose call is not known. Whoever ends one keeps it reachable. */
-	private static final Set<Part> UNOWNED = Collections
-		.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+	/** By requested key. Determined in advance, because the caller's thread moves on. */
+	private final Map<LockKey, LeaseAccess> access;
 
-	private static final AtomicLong UNOWNED_COUNT = new AtomicLong();
+	/** Lists the leases of the caller's thread that stay held during the wait. */
+	private final @Nullable Supplier<List<LockLease>> heldByThread;
 
-	private final List<LockLease> own;
+	/** The leases that it has acquired so far, if it requests several locks. */
+	private volatile List<LockLease> acquired = List.of();
 
-	private final List<LockLease> leases;
+	private volatile State state = State.WAITING;
 
-	/** Copied atomically, because a part may begin its successor and then end. */
-	private final Set<Part> parts = Collections.synchronizedSet(new HashSet<>());
+	private volatile @Nullable Work work;
 
-	private final @Nullable Part ofEnclosing;
-
-	private final long earlierUnowned = UNOWNED_COUNT.get();
-
-	private volatile long lastUnowned;
+	private volatile BooleanSupplier callerHasLeft = () -> false;
 
 	private volatile @Nullable BooleanSupplier unconfinedLoop;
 
-	private volatile BooleanSupplier abandoned = () -> false;
-
-	/** How often some of the work was canceled. */
-	private final AtomicInteger cuts = new AtomicInteger();
-
-	/** Whether a transaction whose call is not known may be one that was canceled. */
-	private volatile boolean awaitsUnowned;
-
-	private volatile BooleanSupplier inTransaction = () -> false;
-
-	private volatile boolean canceled;
-
-	private volatile boolean lost;
+	private Call(Kind kind, List<LockRequest> requests, Enclosing parent, CallTransaction transaction) {
+		this.kind = kind;
+		this.parent = parent;
+		this.transaction = transaction;
+		this.access = LeaseAccess.forAll(requests, kind, parent.leases(), transaction);
+		this.heldByThread = ThreadLeases.heldDuringWait(kind == Kind.BLOCKING);
+	}
 
 	/**
-	 * Begins the work of a call, which must then be {@linkplain #end ended}.
+	 * Creates a call that blocks the current thread until it has its locks.
+	 * @return the call, which only this thread may pass to a registry
+	 */
+	public static Call blocking() {
+		return new Call(Kind.BLOCKING, List.of(), Enclosing.NONE, CallTransaction.NONE);
+	}
+
+	/**
+	 * Creates the call of a locked method that returns a publisher or suspends. It may
+	 * use all leases of the current thread.
+	 * @param requests what it locks
+	 * @param parent what it inherits from its context
+	 * @param transaction the reactive transaction of its caller
+	 * @return the call
+	 */
+	public static Call ofMethod(List<LockRequest> requests, Enclosing parent, CallTransaction transaction) {
+		return new Call(Kind.ASYNC_METHOD, requests, parent, transaction);
+	}
+
+	/**
+	 * Creates a call whose work may run in parallel with whatever the current thread
+	 * does, as that of {@link LockRegistry#acquireAsync} or Kotlin's {@code withLock}.
+	 * @param requests what it locks
+	 * @param parent what it inherits from its context
+	 * @return the call
+	 */
+	public static Call detached(List<LockRequest> requests, Enclosing parent) {
+		return new Call(Kind.DETACHED, requests, parent, CallTransaction.NONE);
+	}
+
+	/**
+	 * Creates the call of {@link LockRegistry#acquireAsync}, which has no parent.
+	 * @param request what it locks
+	 * @return the call
+	 */
+	public static Call detached(LockRequest request) {
+		return detached(List.of(request), Enclosing.NONE);
+	}
+
+	/**
+	 * Creates the call of a candidate in an election, which may wait for months.
+	 * @param request what it locks
+	 * @return the call
+	 */
+	public static Call ofCandidate(LockRequest request) {
+		return new Call(Kind.CANDIDATE, List.of(request), Enclosing.NONE, CallTransaction.NONE);
+	}
+
+	/**
+	 * Returns what the call may use instead of a new grant.
+	 * @param key the key, which a decorator of the registry may have changed
+	 * @return the leases
+	 */
+	public LeaseAccess access(LockKey key) {
+		LeaseAccess known = this.access.get(key);
+		return (known != null) ? known : LeaseAccess.of(key, (this.kind != Kind.BLOCKING) ? Kind.DETACHED : this.kind,
+				List.of(), this.transaction);
+	}
+
+	/**
+	 * Returns the innermost lease around the call that satisfies a condition.
+	 * @param condition the condition
+	 * @return a lease of the parent or of the current thread, or {@code null} for none
+	 */
+	public @Nullable LockLease findEnclosing(Predicate<LockLease> condition) {
+		for (LockLease lease : this.parent.leases()) {
+			if (condition.test(lease)) {
+				return lease;
+			}
+		}
+		return CallContext.find(condition);
+	}
+
+	/**
+	 * Returns whether leases stay held while the call waits, so that it can be part of a
+	 * deadlock. The cost does not grow with their number.
+	 * @return {@code true} if {@link #held()} may have any
+	 */
+	public boolean holdsAny() {
+		return this.heldByThread != null || !this.parent.leases().isEmpty() || !this.acquired.isEmpty()
+				|| this.transaction.hasLeases();
+	}
+
+	/**
+	 * Lists the leases that stay held until the wait of the call has ended.
+	 * @return the leases, which are accurate only during that wait
+	 */
+	public Set<LockLease> held() {
+		Set<LockLease> held = new LinkedHashSet<>((this.heldByThread != null) ? this.heldByThread.get() : List.of());
+		held.addAll(this.transaction.leases());
+		held.addAll(this.parent.leases());
+		held.addAll(List.copyOf(this.acquired));
+		return held;
+	}
+
+	/**
+	 * Returns whether the caller is a candidate in an election.
+	 * @return {@code true} if it needs no place in the store's queue
+	 */
+	public boolean isCandidate() {
+		return this.kind == Kind.CANDIDATE;
+	}
+
+	Enclosing parent() {
+		return this.parent;
+	}
+
+	/** Names the thread-safe list to which the leases of the call are added. */
+	void acquiresInto(List<LockLease> leases) {
+		this.acquired = leases;
+	}
+
+	/**
+	 * Begins the work, which must then be {@linkplain #end ended}.
 	 * @param own the leases of the call, innermost first
-	 * @param around the leases of the enclosing calls, innermost first
-	 * @param enclosing the innermost of these calls, if there is one
+	 * @return {@code false} if the call was withdrawn
 	 */
-	public Call(List<LockLease> own, List<LockLease> around, @Nullable Call enclosing) {
+	public boolean begin(List<LockLease> own) {
 		List<LockLease> all = new ArrayList<>(own);
-		all.addAll(around);
-		this.own = own;
-		this.leases = List.copyOf(all);
-		this.unconfinedLoop = (enclosing != null) ? enclosing.unconfinedLoop : null;
-		this.ofEnclosing = (enclosing != null) ? enclosing.begin(() -> this.abandoned.getAsBoolean()) : null;
+		all.addAll(this.parent.leases());
+		Call outer = this.parent.call();
+		// Added before the state changes, so that a parent that is canceled afterwards
+		// waits for this call.
+		Part ofParent = (outer != null) ? outer.parts().add(this::isAbandoned) : null;
+		this.unconfinedLoop = (outer != null) ? outer.unconfinedLoop : null;
+		this.work = new Work(own, new Enclosing(List.copyOf(all), this), new CallParts(own.get(0), this::isCanceled),
+				ofParent);
+		if (leaveWaiting(State.RUNNING)) {
+			return true;
+		}
+		work().leaveParent();
+		return false;
 	}
 
 	/**
-	 * Returns the leases that the work may use.
-	 * @return those of the call and of the enclosing calls, innermost first
+	 * Records that the caller has left, unless the work has begun.
+	 * @return whether the caller must release any locks that are granted
 	 */
-	public List<LockLease> leases() {
-		return this.leases;
+	public boolean withdraw() {
+		return leaveWaiting(State.WITHDRAWN);
 	}
 
-	int ownLeases() {
-		return this.own.size();
+	/** Records that the caller has stopped waiting, although the work continues. */
+	public void abandon() {
+		advance(State.ABANDONED);
+	}
+
+	/**
+	 * Does the same for a caller that does not notify the call.
+	 * @param callerHasLeft whether the caller has stopped waiting; must not block
+	 */
+	public void abandonIf(BooleanSupplier callerHasLeft) {
+		this.callerHasLeft = callerHasLeft;
+	}
+
+	/** Records that the caller has canceled all of the work, if that has begun. */
+	public void cancel() {
+		advance(State.CANCELED);
+	}
+
+	/**
+	 * Records that the library cancels the work. The caller has not asked for that, so it
+	 * gets the failure only after the work has ended and was rolled back.
+	 */
+	public void cancelAfterLoss() {
+		advance(State.LOST);
+	}
+
+	private synchronized boolean leaveWaiting(State next) {
+		boolean waiting = this.state == State.WAITING;
+		if (waiting) {
+			this.state = next;
+		}
+		return waiting;
+	}
+
+	private synchronized void advance(State next) {
+		if (!hasBegun()) {
+			return;
+		}
+		if (!has(next)) {
+			this.state = next;
+		}
+		if (next != State.ABANDONED) {
+			parts().cutShort();
+		}
+	}
+
+	private boolean has(State reached) {
+		return this.state.compareTo(reached) >= 0;
+	}
+
+	/**
+	 * Returns whether the work has begun.
+	 * @return {@code true} also if it has ended
+	 */
+	public boolean hasBegun() {
+		return has(State.RUNNING);
+	}
+
+	private boolean isAbandoned() {
+		return has(State.ABANDONED) || this.callerHasLeft.getAsBoolean();
+	}
+
+	/**
+	 * Returns whether all of the work was canceled.
+	 * @return {@code true} if it was
+	 */
+	public boolean isCanceled() {
+		return has(State.CANCELED);
+	}
+
+	/**
+	 * Ends the call, and releases its locks as soon as no part is awaited.
+	 * @param release releases the locks
+	 * @return the stage of the release. If that is delayed, the stage completes earlier,
+	 * and exceptionally if a lock has been lost
+	 */
+	public CompletionStage<Void> end(Supplier<CompletionStage<Void>> release) {
+		if (!hasBegun()) {
+			return release.get();
+		}
+		abandon();
+		Work ended = work();
+		if (!ended.parts.close()) {
+			ended.leaveParent();
+			return release.get();
+		}
+		CompletableFuture<Void> result = new CompletableFuture<>();
+		Runnable stopDelay = has(State.LOST) ? Timeline.NO_TASK
+				: LeaseThreads.of(ended.own.get(0)).schedule(RESULT_DELAY, () -> reportLoss(result));
+		ended.parts.afterAwaited(() -> {
+			stopDelay.run();
+			ended.leaveParent();
+			release.get().whenComplete((done, failure) -> {
+				if (failure != null) {
+					result.completeExceptionally(Futures.unwrapCompletion(failure));
+				}
+				result.complete(null);
+			});
+		});
+		return result;
+	}
+
+	private void reportLoss(CompletableFuture<Void> result) {
+		try {
+			ownLeases().forEach(LockLosses::ensureNotLost);
+			result.complete(null);
+		}
+		catch (RuntimeException ex) {
+			result.completeExceptionally(ex);
+		}
+	}
+
+	/**
+	 * Returns what the work of this call passes on to nested calls.
+	 * @return this call, with its own leases and those of its parent
+	 */
+	public Enclosing forNested() {
+		return work().forNested;
+	}
+
+	/**
+	 * Returns the parts of the work.
+	 * @return the parts
+	 */
+	public CallParts parts() {
+		return work().parts;
+	}
+
+	List<LockLease> ownLeases() {
+		return work().own;
+	}
+
+	private Work work() {
+		return Objects.requireNonNull(this.work, "The call has not begun");
 	}
 
 	/**
@@ -142,227 +389,26 @@ public final class Call {
 		return this.unconfinedLoop;
 	}
 
-	/**
-	 * Registers a part of the work.
-	 * @param abandoned whether the call has stopped waiting for it; must not block
-	 * @return the part, which must be ended
-	 */
-	public Part begin(BooleanSupplier abandoned) {
-		return new Part(this.parts, 0, () -> {
-			if (abandoned.getAsBoolean()) {
-				return UNLIMITED;
+	/** The kinds of caller. {@link LeaseAccess} says which leases each one may use. */
+	enum Kind {
+
+		BLOCKING, ASYNC_METHOD, DETACHED, CANDIDATE
+
+	}
+
+	private enum State {
+
+		WAITING, WITHDRAWN, RUNNING, ABANDONED, CANCELED, LOST
+
+	}
+
+	/** What a call has once it has begun. */
+	private record Work(List<LockLease> own, Enclosing forNested, CallParts parts, @Nullable Part ofParent) {
+
+		void leaveParent() {
+			if (this.ofParent != null) {
+				this.ofParent.end();
 			}
-			return this.canceled ? CANCELLATION_DELAY : Duration.ZERO;
-		});
-	}
-
-	/**
-	 * Registers a transaction.
-	 * @param owner the call that has begun it. If that is not known, each call that was
-	 * running awaits it if that call is cut short
-	 * @param limit how long it is awaited in its current state, zero for not at all; must
-	 * not block
-	 * @return the part
-	 */
-	public static Part beginTransaction(@Nullable Call owner, Supplier<Duration> limit) {
-		return (owner != null) ? new Part(owner.parts, 0, limit)
-				: new Part(UNOWNED, UNOWNED_COUNT.incrementAndGet(), limit);
-	}
-
-	/** Records that the caller has stopped waiting, although the work continues. */
-	public void abandon() {
-		abandonIf(() -> true);
-	}
-
-	/**
-	 * Does the same for a caller that does not notify the call.
-	 * @param callerHasLeft whether the caller has stopped waiting; must not block
-	 */
-	public void abandonIf(BooleanSupplier callerHasLeft) {
-		this.abandoned = callerHasLeft;
-	}
-
-	/**
-	 * Records that some of the work may have been canceled by the call itself, as by a
-	 * timeout.
-	 */
-	public void cutShort() {
-		this.awaitsUnowned = true;
-		this.cuts.incrementAndGet();
-	}
-
-	/**
-	 * Records that the work has failed, which cancels its other branches.
-	 * @param failure the failure
-	 */
-	// Most failures interrupt no commit, and must not wait for other requests.
-	public void fail(Throwable failure) {
-		if (this.inTransaction.getAsBoolean() || Causes.anyMatch(failure, TimeoutException.class::isInstance)) {
-			this.awaitsUnowned = true;
-		}
-		this.cuts.incrementAndGet();
-	}
-
-	/**
-	 * Lets a failure find out whether it has interrupted a transaction.
-	 * @param inTransaction whether a transaction of the work is active; must not block
-	 */
-	public void inTransactionIf(BooleanSupplier inTransaction) {
-		this.inTransaction = inTransaction;
-	}
-
-	/**
-	 * Returns a test of whether any work has been canceled from now on.
-	 * @return the test
-	 */
-	public BooleanSupplier cutShortFromNow() {
-		int earlier = this.cuts.get();
-		return () -> this.cuts.get() != earlier;
-	}
-
-	/**
-	 * Returns whether all of the work was canceled.
-	 * @return {@code true} if it was
-	 */
-	public boolean isCanceled() {
-		return this.canceled;
-	}
-
-	/** Records that the caller has canceled all of the work. */
-	public void cancel() {
-		this.canceled = true;
-		cutShort();
-		abandon();
-	}
-
-	/**
-	 * Records that the library cancels the work. The caller has not asked for that, so it
-	 * gets the failure only after the work has ended and was rolled back.
-	 */
-	public void cancelAfterLoss() {
-		this.lost = true;
-		cancel();
-	}
-
-	/**
-	 * Ends the call, and releases its locks as soon as no part is awaited.
-	 * @param release releases the locks
-	 * @return the stage of the release. If that is delayed, the stage completes earlier,
-	 * and exceptionally if a lock has been lost
-	 */
-	public CompletionStage<Void> end(Supplier<CompletionStage<Void>> release) {
-		abandon();
-		this.lastUnowned = UNOWNED_COUNT.get();
-		if (awaitedParts().isEmpty()) {
-			return releaseNow(release);
-		}
-		CompletableFuture<Void> result = new CompletableFuture<>();
-		Runnable stopDelay = this.lost ? Timeline.NO_TASK : schedule(RESULT_DELAY, () -> reportLoss(result));
-		afterParts(() -> {
-			stopDelay.run();
-			releaseNow(release).whenComplete((done, failure) -> {
-				if (failure != null) {
-					result.completeExceptionally(Futures.unwrapCompletion(failure));
-				}
-				result.complete(null);
-			});
-		});
-		return result;
-	}
-
-	private CompletionStage<Void> releaseNow(Supplier<CompletionStage<Void>> release) {
-		if (this.ofEnclosing != null) {
-			this.ofEnclosing.end();
-		}
-		return release.get();
-	}
-
-	private void reportLoss(CompletableFuture<Void> result) {
-		try {
-			this.own.forEach(LockLosses::ensureNotLost);
-			result.complete(null);
-		}
-		catch (RuntimeException ex) {
-			result.completeExceptionally(ex);
-		}
-	}
-
-	// A part may abandon further ones while it ends.
-	private void afterParts(Runnable action) {
-		List<Part> awaited = awaitedParts();
-		if (awaited.isEmpty()) {
-			action.run();
-			return;
-		}
-		awaited.forEach((part) -> enforceLimit(part, Duration.ZERO));
-		// The thread that ends a part is still inside a transaction manager or a job.
-		var ignored = CompletableFuture
-			.allOf(awaited.stream().map((part) -> part.ended).toArray(CompletableFuture[]::new))
-			.thenRun(() -> schedule(Duration.ZERO, () -> afterParts(action)));
-	}
-
-	private List<Part> awaitedParts() {
-		List<Part> awaited = new ArrayList<>(this.parts);
-		if (this.awaitsUnowned) {
-			synchronized (UNOWNED) {
-				UNOWNED.stream()
-					.filter((part) -> part.number > this.earlierUnowned && part.number <= this.lastUnowned)
-					.forEach(awaited::add);
-			}
-		}
-		awaited.removeIf((part) -> part.limit.get().isZero());
-		return awaited;
-	}
-
-	private void enforceLimit(Part part, Duration waited) {
-		Duration limit = part.limit.get();
-		if (waited.compareTo(limit) >= 0) {
-			if (limit.compareTo(CANCELLATION_DELAY) > 0) {
-				warnOfUnfinishedTransaction(limit);
-			}
-			part.end();
-		}
-		else if (!limit.equals(UNLIMITED)) {
-			var ignored = part.ended.thenRun(schedule(RECHECK, () -> enforceLimit(part, waited.plus(RECHECK))));
-		}
-	}
-
-	private void warnOfUnfinishedTransaction(Duration limit) {
-		LoggerFactory.getLogger(Call.class)
-			.warn("Lock '{}' is released although a reactive transaction that its canceled call may have begun has "
-					+ "not completed within {} seconds. Next step: look for a commit that hangs, or a transaction that "
-					+ "is neither committed nor rolled back after a cancellation", this.own.get(0).name(),
-					limit.toSeconds());
-	}
-
-	private Runnable schedule(Duration delay, Runnable task) {
-		return LeaseEnding.of(this.own.get(0)).schedule(delay, task);
-	}
-
-	/** Something that can continue after the call that began it has its result. */
-	public static final class Part {
-
-		private final Set<Part> running;
-
-		/** Its position among the unowned parts. */
-		private final long number;
-
-		/** How long it is awaited in its current state. */
-		private final Supplier<Duration> limit;
-
-		private final CompletableFuture<Void> ended = new CompletableFuture<>();
-
-		private Part(Set<Part> running, long number, Supplier<Duration> limit) {
-			this.running = running;
-			this.number = number;
-			this.limit = limit;
-			running.add(this);
-		}
-
-		/** Records that it has ended. Further calls have no effect. */
-		public void end() {
-			this.running.remove(this);
-			this.ended.complete(null);
 		}
 
 	}

@@ -25,20 +25,14 @@ import dev.distributedlock.LockContext;
 import dev.distributedlock.LockContext.Scope;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
-import dev.distributedlock.internal.call.LeaseAccess.Usable;
 import dev.distributedlock.internal.call.ThreadLeases.Entry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers which leases the code on the current thread may use, and is notified when that
- * changes. Each answer follows from the {@link LeaseOrigin} of the thread's leases.
+ * The leases and the {@link Call} under which the code on the current thread runs.
  * {@link LockContext} is the part of this that applications use.
  */
 public final class CallContext {
-
-	private static final ThreadLocal<@Nullable HeldLeases> HELD_WHILE_WAITING = new ThreadLocal<>();
-
-	private static final ThreadLocal<@Nullable Request> REQUEST = new ThreadLocal<>();
 
 	private CallContext() {
 	}
@@ -50,7 +44,7 @@ public final class CallContext {
 	 */
 	public static @Nullable LockLease find(Predicate<? super LockLease> condition) {
 		ThreadLeases leases = ThreadLeases.find();
-		return (leases != null) ? leases.first((lease, state) -> condition.test(lease)) : null;
+		return (leases != null) ? leases.first((lease, origin) -> condition.test(lease)) : null;
 	}
 
 	/**
@@ -60,7 +54,7 @@ public final class CallContext {
 	 */
 	public static List<LockLease> leases() {
 		ThreadLeases leases = ThreadLeases.find();
-		return (leases != null) ? leases.all((lease, state) -> true) : List.of();
+		return (leases != null) ? leases.all((lease, origin) -> true) : List.of();
 	}
 
 	/**
@@ -69,11 +63,7 @@ public final class CallContext {
 	 * @return the leases
 	 */
 	public static List<LockLease> leasesOf(LockKey key) {
-		List<LockLease> leases = new ArrayList<>(1);
-		for (Usable usable : access(key, Requester.BLOCKING).usable()) {
-			leases.add(usable.lease());
-		}
-		return leases;
+		return LeaseAccess.of(key, Call.Kind.BLOCKING, List.of(), CallTransaction.NONE).all(key);
 	}
 
 	/**
@@ -83,58 +73,28 @@ public final class CallContext {
 	 */
 	public static List<LockLease> checkedAtCommit() {
 		ThreadLeases leases = ThreadLeases.find();
-		return (leases != null) ? leases.all((lease, state) -> state.failsCommitIfLost() || lease.isValid())
+		return (leases != null) ? leases.all((lease, origin) -> origin.failsCommitIfLost() || lease.isValid())
 				: List.of();
-	}
-
-	/**
-	 * Returns what a request may use instead of a new grant.
-	 * @param key the requested key
-	 * @param requester the kind of code that requests it
-	 * @return the leases; for a detached request, those of {@link #request} if there are
-	 * any
-	 */
-	public static LeaseAccess access(LockKey key, Requester requester) {
-		Request request = (requester == Requester.DETACHED) ? REQUEST.get() : null;
-		if (request != null && request.key.equals(key)) {
-			return request.access;
-		}
-		ThreadLeases leases = ThreadLeases.find();
-		return (leases != null) ? leases.access(key, requester) : LeaseAccess.NONE;
-	}
-
-	/**
-	 * Makes the next asynchronous request for a key on behalf of a call, whichever thread
-	 * sends it. The interface of a registry has no parameter for this.
-	 * @param key the key
-	 * @param access what that call may use
-	 * @return a scope that must be closed by the current thread
-	 */
-	public static Scope request(LockKey key, LeaseAccess access) {
-		Request outer = REQUEST.get();
-		Scope scope = () -> REQUEST.set(outer);
-		REQUEST.set(new Request(key, access));
-		return scope;
 	}
 
 	/**
 	 * Returns the asynchronous call to which the current code belongs.
 	 * @return the call, or {@code null} if there is none or the thread does not know it
 	 */
-	public static @Nullable Call work() {
+	public static @Nullable Call call() {
 		ThreadLeases leases = ThreadLeases.find();
-		return (leases != null) ? leases.work() : null;
+		return (leases != null) ? leases.call() : null;
 	}
 
 	/**
 	 * Adds a lease to the current thread.
 	 * @param lease the lease
-	 * @param state its state
+	 * @param origin how it has come to the thread
 	 * @return a scope that removes the lease when it is closed; any thread may close it
 	 */
-	public static Scope add(LockLease lease, LeaseOrigin state) {
+	public static Scope add(LockLease lease, LeaseOrigin origin) {
 		Objects.requireNonNull(lease, "'lease' must not be null");
-		return ThreadLeases.current().add(lease, state);
+		return ThreadLeases.current().add(lease, origin);
 	}
 
 	/**
@@ -177,8 +137,8 @@ public final class CallContext {
 		Entry innermost = (leases != null) ? leases.innermost() : null;
 		// Most calls have one lock, and need no search.
 		for (Entry entry : (innermost != null && innermost.lease == lease) ? List.of(innermost) : entriesOf(lease)) {
-			if (entry.state == LeaseOrigin.ACQUIRED) {
-				entry.state = LeaseOrigin.BLOCKING_CALL;
+			if (entry.origin == LeaseOrigin.ACQUIRED) {
+				entry.origin = LeaseOrigin.BLOCKING_CALL;
 			}
 		}
 	}
@@ -190,7 +150,7 @@ public final class CallContext {
 	 * @return {@code true} if a blocking call has begun under it
 	 */
 	public static boolean isBlockingCall(Scope scope) {
-		return scope instanceof Entry entry && entry.state == LeaseOrigin.BLOCKING_CALL;
+		return scope instanceof Entry entry && entry.origin == LeaseOrigin.BLOCKING_CALL;
 	}
 
 	/**
@@ -200,14 +160,14 @@ public final class CallContext {
 	 */
 	public static void leave(LockLease lease) {
 		for (Entry entry : entriesOf(lease)) {
-			if (entry.state != LeaseOrigin.KEPT) {
+			if (entry.origin != LeaseOrigin.TRANSACTION) {
 				entry.close();
 			}
 		}
 	}
 
 	/**
-	 * Removes a lease from the current thread, in all of its states.
+	 * Removes a lease from the current thread, whatever its origin.
 	 * @param lease the lease
 	 */
 	public static void detach(LockLease lease) {
@@ -226,11 +186,12 @@ public final class CallContext {
 
 	/**
 	 * Runs code of a locked publisher on the current thread.
-	 * @param work the call
+	 * @param call the call
 	 * @return a scope that must be closed by the current thread
 	 */
-	public static Scope runPublisher(Call work) {
-		return ThreadLeases.current().open(new Frame.Publisher(work), work.leases(), LeaseOrigin.ASYNC_CALL);
+	public static Scope runPublisher(Call call) {
+		return ThreadLeases.current()
+			.open(new Frame.Publisher(call), call.forNested().leases(), LeaseOrigin.ASYNC_CALL);
 	}
 
 	/**
@@ -244,69 +205,16 @@ public final class CallContext {
 	}
 
 	/**
-	 * Runs a coroutine on the current thread. Its leases also count as
-	 * {@linkplain #holdWhileWaiting(List) held while it waits}.
-	 * @param leases the leases in its context, innermost first
-	 * @param work the innermost call in its context, if there is one
+	 * Runs a coroutine on the current thread.
+	 * @param enclosing the leases and the call in its context
 	 * @param unconfined whether it runs on any thread that resumes it
 	 * @param unconfinedLoop whether the current thread is running unconfined coroutines
 	 * @return a scope that must be closed by the current thread
 	 */
-	public static Scope runCoroutine(List<LockLease> leases, @Nullable Call work, boolean unconfined,
-			BooleanSupplier unconfinedLoop) {
+	public static Scope runCoroutine(Enclosing enclosing, boolean unconfined, BooleanSupplier unconfinedLoop) {
 		return ThreadLeases.current()
-			.open(new Frame.Coroutine(leases, work, unconfined, unconfinedLoop), leases, LeaseOrigin.COROUTINE);
-	}
-
-	/**
-	 * Returns the leases that stay held while the current thread blocks, without listing
-	 * them yet. They include hidden ones.
-	 * @return the leases
-	 */
-	public static HeldLeases held() {
-		ThreadLeases leases = ThreadLeases.find();
-		return (leases != null) ? leases.held() : HeldLeases.NONE;
-	}
-
-	/**
-	 * Specifies what an asynchronous call holds until the locks that it requests in this
-	 * scope are granted or rejected, as a coroutine does. Others may wait for these
-	 * leases, so the call can be part of a deadlock. Without this method, the call is
-	 * excluded from deadlock detection: code that starts asynchronous work may release
-	 * its own locks before that work has begun.
-	 * @param leases the leases, which replace those of an outer scope
-	 * @return a scope that must be closed by the current thread
-	 */
-	public static Scope holdWhileWaiting(List<LockLease> leases) {
-		return holdWhileWaiting(HeldLeases.of(leases));
-	}
-
-	/**
-	 * Does the same as {@link #holdWhileWaiting(List)} for leases that are not listed.
-	 * @param leases the leases, which replace those of an outer scope
-	 * @return a scope that must be closed by the current thread
-	 */
-	public static Scope holdWhileWaiting(HeldLeases leases) {
-		HeldLeases outer = HELD_WHILE_WAITING.get();
-		HELD_WHILE_WAITING.set(leases);
-		return () -> HELD_WHILE_WAITING.set(outer);
-	}
-
-	/**
-	 * Returns what {@link #holdWhileWaiting(List)} has specified for the current thread,
-	 * or else the leases of the coroutine that it runs.
-	 * @return the leases
-	 */
-	public static HeldLeases heldWhileWaiting() {
-		HeldLeases specified = HELD_WHILE_WAITING.get();
-		if (specified != null) {
-			return specified;
-		}
-		ThreadLeases leases = ThreadLeases.find();
-		return (leases != null) ? HeldLeases.of(leases.ofCoroutine()) : HeldLeases.NONE;
-	}
-
-	private record Request(LockKey key, LeaseAccess access) {
+			.open(new Frame.Coroutine(enclosing, unconfined, unconfinedLoop), enclosing.leases(),
+					LeaseOrigin.COROUTINE);
 	}
 
 }

@@ -21,20 +21,39 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 
 /**
- * The leases that a reactive transaction keeps. Its calls may run in parallel, so it can
- * get further ones while a call waits.
+ * The leases of the reactive transaction in which a {@link Call} runs, and of those that
+ * it has suspended. Its calls may run in parallel, so it can get further leases while one
+ * of them waits. Thread-safe.
  */
 @FunctionalInterface
 public interface CallTransaction {
 
-	/** There is no such transaction. */
-	CallTransaction NONE = (key) -> List.of();
+	/**
+	 * No reactive transaction. The leases of a thread's transaction are on the thread.
+	 */
+	CallTransaction NONE = List::of;
 
 	/**
-	 * Returns the leases for a key. May be called by any thread.
-	 * @param key the key
-	 * @return the leases that are kept now
+	 * Lists the leases.
+	 * @return the leases that the transaction has now
 	 */
-	List<LockLease> of(LockKey key);
+	List<LockLease> leases();
+
+	/**
+	 * Returns the leases for a key.
+	 * @param key the key
+	 * @return the leases
+	 */
+	default List<LockLease> leasesOf(LockKey key) {
+		return leases().stream().filter((lease) -> lease.key().equals(key)).toList();
+	}
+
+	/**
+	 * Returns whether there are any leases.
+	 * @return {@code true} if there are
+	 */
+	default boolean hasLeases() {
+		return !leases().isEmpty();
+	}
 
 }

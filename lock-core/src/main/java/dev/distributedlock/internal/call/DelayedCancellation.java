@@ -40,15 +40,15 @@ public final class DelayedCancellation {
 	/**
 	 * Cancels a coroutine after the delay, or as soon as its call loses a lock. A
 	 * shutdown counts as a loss.
-	 * @param work the call
+	 * @param call the call
 	 * @param end completes when the coroutine has ended
 	 * @param cancel cancels the coroutine; may also be called after its end
 	 */
-	public static void schedule(Call work, CompletionStage<?> end, Runnable cancel) {
+	public static void schedule(Call call, CompletionStage<?> end, Runnable cancel) {
 		CompletableFuture<Void> due = new CompletableFuture<>();
 		var ignored = due.thenRun(cancel);
-		Runnable stopTimer = LeaseEnding.of(work.leases().get(0)).schedule(DELAY, () -> due.complete(null));
-		for (LockLease lease : work.leases().subList(0, work.ownLeases())) {
+		Runnable stopTimer = LeaseThreads.of(call.ownLeases().get(0)).schedule(DELAY, () -> due.complete(null));
+		for (LockLease lease : call.ownLeases()) {
 			try {
 				lease.onLost((loss) -> due.complete(null));
 			}

@@ -15,7 +15,6 @@
  */
 package dev.distributedlock.internal.call;
 
-import java.util.List;
 import java.util.function.BooleanSupplier;
 
 import dev.distributedlock.LockLease;
@@ -28,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 sealed interface Frame {
 
 	/** Returns the call whose code runs, or {@code null} if it is not known. */
-	@Nullable Call work();
+	@Nullable Call call();
 
 	/** Returns whether the code does not share a lease from further down the stack. */
-	boolean hides(LockLease lease, LeaseOrigin state);
+	boolean hides(LockLease lease, LeaseOrigin origin);
 
 	/**
 	 * Returns a test of whether the thread is running unconfined coroutines, or
@@ -49,24 +48,25 @@ sealed interface Frame {
 	/**
 	 * The start of a locked publisher, which its caller has begun.
 	 *
-	 * @param work the call
+	 * @param call the call
 	 */
-	record Publisher(Call work) implements Frame {
+	record Publisher(Call call) implements Frame {
 
 		@Override
-		public boolean hides(LockLease lease, LeaseOrigin state) {
+		public boolean hides(LockLease lease, LeaseOrigin origin) {
 			return false;
 		}
 
 		@Override
 		public @Nullable BooleanSupplier unconfinedLoop() {
-			return this.work.unconfinedLoop();
+			return this.call.unconfinedLoop();
 		}
 
-		// Its body may be a flow, whoever calls it.
+		// The method may collect a Flow in the unconfined loop, which must see this
+		// call's leases.
 		@Override
 		public int leasesOfLoop() {
-			return this.work.ownLeases();
+			return this.call.ownLeases().size();
 		}
 
 	}
@@ -75,13 +75,13 @@ sealed interface Frame {
 	 * The caller's code for a signal of a locked stream.
 	 *
 	 * @param stream the stream
-	 * @param work the call that has subscribed to it
+	 * @param call the call that has subscribed to it
 	 */
-	record Signal(Emission stream, @Nullable Call work) implements Frame {
+	record Signal(Emission stream, @Nullable Call call) implements Frame {
 
 		@Override
-		public boolean hides(LockLease lease, LeaseOrigin state) {
-			return state != LeaseOrigin.KEPT && this.stream.withheld(lease.key()) != null;
+		public boolean hides(LockLease lease, LeaseOrigin origin) {
+			return origin != LeaseOrigin.TRANSACTION && this.stream.withheld(lease.key()) != null;
 		}
 
 	}
@@ -89,18 +89,21 @@ sealed interface Frame {
 	/**
 	 * A coroutine, which brings its leases in its context.
 	 *
-	 * @param leases these leases, innermost first
-	 * @param work the innermost call in that context
+	 * @param enclosing these leases, and their call
 	 * @param unconfined whether it runs on any thread that resumes it. Otherwise it is on
 	 * a thread with leases because that thread has called {@code runBlocking}
 	 * @param unconfinedLoop whether the thread is running unconfined coroutines
 	 */
-	record Coroutine(List<LockLease> leases, @Nullable Call work, boolean unconfined,
-			BooleanSupplier unconfinedLoop) implements Frame {
+	record Coroutine(Enclosing enclosing, boolean unconfined, BooleanSupplier unconfinedLoop) implements Frame {
 
 		@Override
-		public boolean hides(LockLease lease, LeaseOrigin state) {
-			return this.unconfined || state == LeaseOrigin.COROUTINE;
+		public @Nullable Call call() {
+			return this.enclosing.call();
+		}
+
+		@Override
+		public boolean hides(LockLease lease, LeaseOrigin origin) {
+			return this.unconfined || origin == LeaseOrigin.COROUTINE;
 		}
 
 	}

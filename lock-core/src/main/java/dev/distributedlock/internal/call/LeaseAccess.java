@@ -16,67 +16,203 @@
 package dev.distributedlock.internal.call;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.internal.call.Call.Kind;
+import dev.distributedlock.internal.call.ThreadLeases.Entry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leases that one request may use instead of a new grant. It is determined on the
- * caller's thread, and stays true if the request continues on another one.
- *
- * @param usable the leases of the requested key, innermost first
- * @param transaction the leases of the caller's reactive transaction
- * @param ownHolder the holder that the request would wait for although it is related to
- * it, or {@code null} if there is none
- * @see CallContext#access(LockKey, Requester)
+ * The leases that a {@link Call} may use for one key, instead of a new grant. It is
+ * determined on the caller's thread, and stays true if the call continues on another one.
  */
-public record LeaseAccess(List<Usable> usable, CallTransaction transaction, @Nullable OwnHolder ownHolder) {
+/*-
+ * where the lease is                  blocking call, locked method   detached call
+ *
+ * the parent of the call              shares it                      shares it
+ * the thread: ATTACHED, ASYNC_CALL,   shares it                      shares it
+ *             COROUTINE
+ * the thread: ACQUIRED, BLOCKING_CALL shares it                      separate caller
+ * a transaction of the caller         waits for its turn             separate caller
+ * the thread, but hidden              separate caller                separate caller
+ *
+ * A lease can be shared only while its call is running. If a transaction keeps it after that,
+ * whoever has inherited it waits for a turn, too. The engine's Reentry makes these checks.
+ */
+public final class LeaseAccess {
 
-	/** The request needs a grant of its own. */
-	public static final LeaseAccess NONE = new LeaseAccess(List.of(), CallTransaction.NONE, null);
+	/** The call needs a grant of its own. */
+	public static final LeaseAccess NONE = new LeaseAccess(List.of(), List.of(), CallTransaction.NONE, null);
 
-	/**
-	 * Returns whether the request is unrelated to all holders.
-	 * @return {@code true} if it needs a grant of its own
-	 */
-	public boolean isEmpty() {
-		return this.usable.isEmpty() && this.transaction == CallTransaction.NONE && this.ownHolder == null;
+	private final List<Shared> shared;
+
+	private final List<LockLease> ofThreadTransaction;
+
+	private final CallTransaction transaction;
+
+	private final @Nullable OwnHolder ownHolder;
+
+	private LeaseAccess(List<Shared> shared, List<LockLease> ofThreadTransaction, CallTransaction transaction,
+			@Nullable OwnHolder ownHolder) {
+		this.shared = shared;
+		this.ofThreadTransaction = ofThreadTransaction;
+		this.transaction = transaction;
+		this.ownHolder = ownHolder;
+	}
+
+	/** Determines the access for each request of a call on the current thread. */
+	static Map<LockKey, LeaseAccess> forAll(List<LockRequest> requests, Kind kind, List<LockLease> ofParent,
+			CallTransaction transaction) {
+		if (requests.isEmpty()) {
+			return Map.of();
+		}
+		Map<LockKey, List<LockLease>> inherited = ofParent.isEmpty() ? Map.of()
+				: ofParent.stream().collect(Collectors.groupingBy(LockLease::key));
+		Map<LockKey, LeaseAccess> access = new HashMap<>();
+		for (LockRequest request : requests) {
+			LockKey key = request.key();
+			access.put(key, of(key, kind, inherited.getOrDefault(key, List.of()), transaction));
+		}
+		return access;
 	}
 
 	/**
-	 * Returns the access of the same request in a reactive transaction.
-	 * @param transaction the leases of that transaction
-	 * @return the access
+	 * Determines the access of a call on the current thread.
+	 * @param inherited the leases of its parent for the key, innermost first
 	 */
-	public LeaseAccess in(CallTransaction transaction) {
-		return (transaction != this.transaction) ? new LeaseAccess(this.usable, transaction, this.ownHolder) : this;
-	}
-
-	/**
-	 * Returns the leases that the transactions of the caller keep now.
-	 * @param key the requested key
-	 * @return the leases
-	 */
-	public List<LockLease> kept(LockKey key) {
-		List<LockLease> kept = new ArrayList<>(this.transaction.of(key));
-		for (Usable known : this.usable) {
-			if (known.state() == LeaseOrigin.KEPT || LeaseEnding.of(known.lease()).isKeptByTransaction()) {
-				kept.add(known.lease());
+	static LeaseAccess of(LockKey key, Kind kind, List<LockLease> inherited, CallTransaction transaction) {
+		ThreadLeases thread = ThreadLeases.find();
+		List<Entry> entries = (thread != null) ? thread.withKey(key) : List.of();
+		OwnHolder own = (thread != null) ? thread.ownStream(key) : null;
+		if (entries.isEmpty() && inherited.isEmpty() && own == null && transaction == CallTransaction.NONE) {
+			return NONE;
+		}
+		List<Shared> shared = new ArrayList<>(inherited.size() + entries.size());
+		List<LockLease> ofThreadTransaction = new ArrayList<>(0);
+		inherited.forEach((lease) -> shared.add(new Shared(lease, /* failsIfLost= */ true)));
+		boolean staysWithThread = kind == Kind.BLOCKING || kind == Kind.ASYNC_METHOD;
+		for (Entry entry : entries) {
+			LeaseOrigin origin = entry.origin;
+			if (entry.isHidden()) {
+				own = (own != null) ? own : entry.asOwnHolder(kind == Kind.BLOCKING);
+			}
+			else if (staysWithThread && origin == LeaseOrigin.TRANSACTION) {
+				ofThreadTransaction.add(entry.lease);
+			}
+			else if (staysWithThread || origin.followsWork()) {
+				shared.add(new Shared(entry.lease, origin.failsReentryIfLost()));
+			}
+			else if (origin == LeaseOrigin.BLOCKING_CALL) {
+				// If the blocking call has also attached its lease, it has not forgotten
+				// it.
+				shared.replaceAll((known) -> isSameGrant(known.lease, entry.lease)
+						? new Shared(known.lease, /* failsIfLost= */ true) : known);
+				own = (own != null) ? own : entry.asOwnHolder(/* blocking= */ false);
 			}
 		}
-		return kept;
+		return new LeaseAccess(shared, ofThreadTransaction, transaction, own);
 	}
 
 	/**
-	 * A lease that a request may use.
+	 * Returns the leases that the call shares while their own calls are running.
+	 * @return the leases, innermost first
+	 */
+	public List<Shared> shared() {
+		return this.shared;
+	}
+
+	/**
+	 * Returns the leases under which the call may have a turn now.
+	 * @param key the requested key
+	 * @return those of its reactive transaction, and the {@link #inheritedForTurns()}
+	 */
+	public List<LockLease> forTurns(LockKey key) {
+		List<LockLease> leases = new ArrayList<>(this.transaction.leasesOf(key));
+		leases.addAll(inheritedForTurns());
+		return leases;
+	}
+
+	/**
+	 * Returns the leases of the caller under which the call may have a turn now.
+	 * @return shared ones that a transaction keeps, and those of the thread's transaction
+	 */
+	public List<LockLease> inheritedForTurns() {
+		List<LockLease> leases = new ArrayList<>(0);
+		for (Shared known : this.shared) {
+			if (LeaseEnding.of(known.lease).isKeptByTransaction()) {
+				leases.add(known.lease);
+			}
+		}
+		leases.addAll(this.ofThreadTransaction);
+		return leases;
+	}
+
+	/**
+	 * Returns the reactive transaction of the call, which may get the lock later.
+	 * @return the transaction
+	 */
+	public CallTransaction transaction() {
+		return this.transaction;
+	}
+
+	/**
+	 * Returns the holder that the call would wait for, although it runs the call's code.
+	 * @return the holder, or {@code null} if there is none
+	 */
+	public @Nullable OwnHolder ownHolder() {
+		return this.ownHolder;
+	}
+
+	/**
+	 * Returns all leases that the call may share or have a turn under.
+	 * @param key the requested key
+	 * @return the leases, those of running calls first
+	 */
+	public List<LockLease> all(LockKey key) {
+		List<LockLease> all = new ArrayList<>(this.shared.size());
+		this.shared.forEach((known) -> all.add(known.lease));
+		all.addAll(this.ofThreadTransaction);
+		all.addAll(this.transaction.leasesOf(key));
+		return all;
+	}
+
+	/**
+	 * Returns whether a lease that the call has received shares the grant of its caller.
+	 * @param granted the lease
+	 * @return {@code false} for a turn or a new grant
+	 */
+	public boolean isShared(LockLease granted) {
+		return this.shared.stream().anyMatch((known) -> isSameGrant(known.lease, granted));
+	}
+
+	/**
+	 * Returns whether a lease that the call has received is a new grant.
+	 * @param granted the lease
+	 * @return {@code false} if it is shared or a turn
+	 */
+	public boolean isNewGrant(LockLease granted) {
+		return this == NONE || all(granted.key()).stream().noneMatch((known) -> isSameGrant(known, granted));
+	}
+
+	private static boolean isSameGrant(LockLease one, LockLease other) {
+		return one.token() == other.token();
+	}
+
+	/**
+	 * A lease that a call shares.
 	 *
 	 * @param lease the lease
-	 * @param state how the caller has it
+	 * @param failsIfLost whether the call fails if the lease is lost, instead of
+	 * acquiring the lock anew
 	 */
-	public record Usable(LockLease lease, LeaseOrigin state) {
+	public record Shared(LockLease lease, boolean failsIfLost) {
 	}
 
 	/**

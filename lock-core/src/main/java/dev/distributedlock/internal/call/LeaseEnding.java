@@ -15,33 +15,27 @@
  */
 package dev.distributedlock.internal.call;
 
-import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
-import dev.distributedlock.LockListener;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockOptions;
-import dev.distributedlock.StaleTokenException;
 
 /**
- * The operations on a {@link LockLease} that only the library uses. The leases of the
- * library implement this interface.
+ * How and when a {@link LockLease} ends, beyond what applications can ask for. The leases
+ * of the library implement this interface.
  */
 public interface LeaseEnding {
 
 	/**
-	 * Returns the hooks of a lease.
+	 * Returns these operations for a lease.
 	 * @param lease any lease, including those of a custom registry and mocks
-	 * @return the lease itself, or the default hooks if it has none
+	 * @return the lease itself, or the defaults if it does not have them
 	 */
 	static LeaseEnding of(LockLease lease) {
-		if (lease instanceof LeaseEnding hooks) {
-			return hooks;
+		if (lease instanceof LeaseEnding own) {
+			return own;
 		}
 		return lease::close;
 	}
@@ -81,28 +75,18 @@ public interface LeaseEnding {
 	/**
 	 * Records that the call of this lease has ended, and that a transaction postpones its
 	 * release. The next call of that transaction may then have the lock.
+	 * @param transaction the transaction, or {@link CallTransaction#NONE} for that of a
+	 * thread
 	 */
-	default void keep() {
+	default void keepBy(CallTransaction transaction) {
 	}
 
 	/**
 	 * Returns whether this lease is open only because a transaction keeps it.
-	 * @return {@code true} from {@link #keep()} until it is closed
+	 * @return {@code true} from {@link #keepBy} until it is closed
 	 */
 	default boolean isKeptByTransaction() {
 		return false;
-	}
-
-	/**
-	 * Runs a task by the clock of the lease's registry, on a thread that may block.
-	 * @param delay the delay, which may be zero
-	 * @param task the task
-	 * @return an action that cancels the task if its delay has not passed
-	 */
-	default Runnable schedule(Duration delay, Runnable task) {
-		CompletableFuture<Boolean> due = new CompletableFuture<>();
-		var ignored = due.completeOnTimeout(true, delay.toNanos(), TimeUnit.NANOSECONDS).thenRunAsync(task);
-		return () -> due.cancel(false);
 	}
 
 	/**
@@ -112,23 +96,6 @@ public interface LeaseEnding {
 	 */
 	default boolean standbysPoll() {
 		return false;
-	}
-
-	/**
-	 * Notifies the {@linkplain LockListener#staleWrite listeners} of the registry that a
-	 * resource has rejected the fencing token of the lease.
-	 * @param rejection the exception for the holder
-	 */
-	default void staleWrite(StaleTokenException rejection) {
-	}
-
-	/**
-	 * Returns the MDC entries of a thread that {@linkplain LockContext runs under} the
-	 * lease.
-	 * @return the entries, none by default
-	 */
-	default Map<String, String> mdc() {
-		return Map.of();
 	}
 
 }

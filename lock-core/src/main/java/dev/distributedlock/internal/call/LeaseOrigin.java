@@ -19,9 +19,8 @@ import dev.distributedlock.LockContext;
 import dev.distributedlock.LockRegistry;
 
 /**
- * What a lease of a thread means for the code that the thread runs now. Reentry, the
- * {@link LockContext}, fencing guards and the commit check all decide by this state.
- * {@code docs/internals/holders.md} has the table.
+ * How a lease has come to a thread. {@code docs/internals/holders.md} has the table of
+ * what follows from that.
  */
 public enum LeaseOrigin {
 
@@ -40,22 +39,20 @@ public enum LeaseOrigin {
 	/** The thread runs a coroutine of a call. */
 	COROUTINE,
 
-	/**
-	 * A transaction postpones the release. A further call does not share the lease, but
-	 * gets the lock after the earlier calls have ended.
-	 */
-	KEPT,
+	/** The lease has joined a transaction of the thread, which postpones the release. */
+	TRANSACTION;
 
-	/** The lease belongs to other work, further down the stack of the same thread. */
-	HIDDEN;
+	/** Returns whether work that leaves the thread may still use the lease. */
+	boolean followsWork() {
+		return this == ATTACHED || this == ASYNC_CALL || this == COROUTINE;
+	}
 
 	/**
 	 * Returns whether a call that requests the lock again fails if the lease is lost.
 	 * Otherwise it acquires the lock anew: code that manages a lease itself may have
 	 * forgotten it, whereas a call or a transaction never does.
-	 * @return {@code true} if the call fails
 	 */
-	public boolean failsReentryIfLost() {
+	boolean failsReentryIfLost() {
 		return this != ACQUIRED && this != ATTACHED;
 	}
 

@@ -18,9 +18,7 @@ package dev.distributedlock.internal.call;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
-import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockStoreException;
 import org.jspecify.annotations.Nullable;
@@ -67,10 +65,10 @@ public interface LockBatches {
 		/**
 		 * Creates the batches of one call.
 		 * @param sequence the locks and their wait times
-		 * @param held selects the keys for which the caller already has a lease
+		 * @param call the call
 		 * @return the batches
 		 */
-		LockBatches create(LockSequence sequence, Predicate<LockKey> held);
+		LockBatches create(LockSequence sequence, Call call);
 
 	}
 

@@ -26,10 +26,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import dev.distributedlock.DistributedLockException;
@@ -59,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  * which acquires uncontended ones together, and acquires the next lock alone if it declines.
  *
  * All wait times count from the start of the sequence, so the caller waits for holders no
- * longer than the longest of them. A lock whose wait time has passed before its turn comes
+ * longer than the longest of them. A lock whose wait time has passed before it is requested
  * is tried once, unless the longest wait time elapsed some time ago: with many locks, a
  * slow store could otherwise keep the first ones held for minutes.
  */
@@ -74,11 +73,11 @@ public final class LockSequence {
 	 */
 	private static final Duration GRACE = Duration.ofSeconds(5);
 
-	private final LockRegistry registry;
+	private final LockSource source;
 
 	private final List<LockRequest> requests;
 
-	private LockBatches.Factory batches = (sequence, held) -> LockBatches.NONE;
+	private LockBatches.Factory batches = (sequence, call) -> LockBatches.NONE;
 
 	/** {@code null} while the wait times are not known. */
 	private @Nullable LockSettings settings;
@@ -96,16 +95,25 @@ public final class LockSequence {
 	private LockTracer tracer = LockTracer.NONE;
 
 	/**
-	 * Creates a sequence. Until it has settings, each lock has its full wait time.
-	 * @param registry grants the locks that are acquired alone
+	 * Creates a sequence for any registry. Until a request has reached the engine, each
+	 * lock has its full wait time.
+	 * @param registry grants the locks
 	 * @param requests what to lock, at least one
 	 */
 	public LockSequence(LockRegistry registry, List<LockRequest> requests) {
-		this.registry = Objects.requireNonNull(registry, "'registry' must not be null");
-		if (requests.isEmpty()) {
-			throw new IllegalArgumentException("'requests' must not be empty");
-		}
 		this.requests = canonical(requests);
+		this.source = new DecoratedRegistry(registry, this);
+	}
+
+	/**
+	 * Creates a sequence for the engine, which must then be {@linkplain #limitedBy
+	 * limited}.
+	 * @param source grants the locks that are acquired alone
+	 * @param requests what to lock, at least one
+	 */
+	public LockSequence(LockSource source, List<LockRequest> requests) {
+		this.requests = canonical(requests);
+		this.source = source;
 	}
 
 	/**
@@ -130,6 +138,10 @@ public final class LockSequence {
 		this.clock = clock;
 		this.start = clock.getAsLong();
 		return this;
+	}
+
+	boolean hasLimits() {
+		return this.settings != null;
 	}
 
 	/**
@@ -174,6 +186,9 @@ public final class LockSequence {
 	 * them is.
 	 */
 	static List<LockRequest> canonical(List<LockRequest> requests) {
+		if (requests.isEmpty()) {
+			throw new IllegalArgumentException("'requests' must not be empty");
+		}
 		if (requests.size() == 1) {
 			// The caller may change its list while the locks are acquired.
 			return List.copyOf(requests);
@@ -246,13 +261,12 @@ public final class LockSequence {
 		// Created now, because an allocation after a grant could run out of memory.
 		LeaseGroup held = new LeaseGroup(leases);
 		try {
-			LockBatches batches = batches((key) -> !CallContext.leasesOf(key).isEmpty());
+			LockBatches batches = (this.requests.size() > 1) ? batches(Call.blocking()) : LockBatches.NONE;
 			while (leases.size() < this.requests.size()) {
 				LockRequest request = this.requests.get(leases.size());
 				Duration left = nextWaitTime(request);
 				if (!batches.acquire(leases)) {
-					leases.add(send(request,
-							(locks) -> (left != null) ? locks.acquire(request, left) : locks.acquire(request)));
+					leases.add(requireResult(request, this.source.acquire(request, left)));
 				}
 			}
 			if (leases.size() > 1) {
@@ -276,34 +290,21 @@ public final class LockSequence {
 	// The same future must be returned, because canceling it ends the wait.
 	@SuppressWarnings("unchecked")
 	public CompletableFuture<LockLeases> acquireAsync() {
-		CompletableFuture<? extends LockLeases> result = new AsyncLockSequence(this,
-				(key) -> CallContext.access(key, Requester.DETACHED), Runnable::run)
-			.start();
+		CompletableFuture<? extends LockLeases> result = acquireFor(Call.detached(this.requests, Enclosing.NONE),
+				Runnable::run);
 		return (CompletableFuture<LockLeases>) result;
 	}
 
 	/**
-	 * Acquires all locks, without blocking a thread, for a call that starts on the
-	 * current thread and may continue on another one. Re-enters all leases of the current
-	 * thread.
+	 * Acquires all locks for a call, without blocking a thread.
+	 * @param call the call
 	 * @param user completes the future, and so runs the code that uses the locks; they
 	 * are valid at that moment
 	 * @return a future with the outcome of {@link #acquire()}; canceling it ends the wait
 	 * and releases the locks that were already granted
 	 */
-	public CompletableFuture<LeaseGroup> acquireForCall(Executor user) {
-		return acquireForCall((key) -> CallContext.access(key, Requester.ASYNC_METHOD), user);
-	}
-
-	/**
-	 * Does the same as {@link #acquireForCall(Executor)} for a call that may use other
-	 * leases than those of the current thread.
-	 * @param access returns what the call may use; called on the current thread
-	 * @param user completes the future
-	 * @return the future
-	 */
-	public CompletableFuture<LeaseGroup> acquireForCall(Function<LockKey, LeaseAccess> access, Executor user) {
-		return new AsyncLockSequence(this, access, user).start();
+	public CompletableFuture<LeaseGroup> acquireFor(Call call, Executor user) {
+		return new AsyncLockSequence(this, call, user).start();
 	}
 
 	/**
@@ -317,18 +318,15 @@ public final class LockSequence {
 		});
 	}
 
-	/**
-	 * Returns the batches of one call.
-	 * @param held selects the keys for which the caller already has a lease
-	 */
-	LockBatches batches(Predicate<LockKey> held) {
-		return (this.requests.size() > 1) ? this.batches.create(this, held) : LockBatches.NONE;
+	LockBatches batches(Call call) {
+		return this.batches.create(this, call);
 	}
 
-	/** Passes one request to the registry, and returns the result. */
-	<T> T send(LockRequest request, Function<LockRegistry, @Nullable T> call) {
-		T result = (this.settings != null) ? call.apply(this.registry)
-				: DecoratedRegistry.of(this, () -> call.apply(this.registry));
+	CompletionStage<LockLease> send(LockRequest request, @Nullable Duration waitLimit, Call call) {
+		return requireResult(request, this.source.acquireAsync(request, waitLimit, call));
+	}
+
+	private static <T> T requireResult(LockRequest request, @Nullable T result) {
 		if (result == null) {
 			throw nullFromRegistry(request);
 		}

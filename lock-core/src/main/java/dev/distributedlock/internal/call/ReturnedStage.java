@@ -105,10 +105,10 @@ public final class ReturnedStage {
 	 * @return what to run when the stage has completed
 	 */
 	public static Runnable beginPart(CompletableFuture<?> result) {
-		Call enclosing = CallContext.work();
+		Call enclosing = CallContext.call();
 		// A coroutine that is canceled while it awaits the result cancels only the
 		// result.
-		return (enclosing != null) ? enclosing.begin(() -> result.isDone() || enclosing.isCanceled())::end
+		return (enclosing != null) ? enclosing.parts().add(() -> result.isDone() || enclosing.isCanceled())::end
 				: Timeline.NO_TASK;
 	}
 

@@ -22,29 +22,30 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.internal.call.LeaseAccess.OwnHolder;
 import dev.distributedlock.internal.call.LeaseAccess.Relation;
-import dev.distributedlock.internal.call.LeaseAccess.Usable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
 /**
- * The leases of one thread. Decides which of them the code that it runs now may use.
+ * The leases of one thread. Knows which of them are hidden from the code that it runs
+ * now.
  */
 /*-
- * Each entry has the state with which it was added, unless it is HIDDEN (see stateOf). Hidden
- * entries stay linked, because their work continues afterwards, and because a deadlock can
- * involve them. There are two ways in which a thread comes to run code of another caller:
+ * An entry is hidden while the thread runs code of another caller. It stays linked, because its
+ * work continues afterwards, and because a deadlock can involve it. There are two ways in which a
+ * thread comes to run such code:
  *
  * The library passes control to it, and opens a Frame there.
  *
  * A coroutine resumes an unconfined one, as by unlocking a Mutex. If that one has no lock, the
  * library is not called. But unconfined coroutines always run in an event loop of their thread,
- * and those that are resumed within the loop wait for their turn. So a coroutine that was entered
+ * and those that are resumed within the loop are queued. So a coroutine that was entered
  * within the loop is never interrupted by another. If it was entered outside and the loop is
  * running now, it is no longer the one that runs.
  *
@@ -58,8 +59,8 @@ final class ThreadLeases {
 
 	private final LeaseChain<Entry> running = new LeaseChain<>();
 
-	/** Separate, so that thousands of them do not lie before the current lease. */
-	private final LeaseChain<Entry> kept = new LeaseChain<>();
+	/** Separate, because a transaction may have thousands, which a search visits last. */
+	private final LeaseChain<Entry> ofTransactions = new LeaseChain<>();
 
 	private @Nullable OpenFrame frame;
 
@@ -84,17 +85,16 @@ final class ThreadLeases {
 		return leases;
 	}
 
-	/** Returns the state of an entry for the code that runs now. */
-	private LeaseOrigin stateOf(Entry entry, boolean inLoop) {
+	private boolean isHidden(Entry entry, boolean inLoop) {
 		if (entry.removed || (inLoop && !entry.sharedWithLoop)) {
-			return LeaseOrigin.HIDDEN;
+			return true;
 		}
 		for (OpenFrame open = this.frame; open != null && open.number > entry.earlierFrames; open = open.outer) {
-			if (open.frame.hides(entry.lease, entry.state)) {
-				return LeaseOrigin.HIDDEN;
+			if (open.frame.hides(entry.lease, entry.origin)) {
+				return true;
 			}
 		}
-		return entry.state;
+		return false;
 	}
 
 	/** Returns whether an event loop runs on top of a coroutine. */
@@ -103,7 +103,9 @@ final class ThreadLeases {
 		return host != null && host.loopIsRunning();
 	}
 
-	/** Returns the first usable lease that satisfies a condition, kept ones last. */
+	/**
+	 * Returns the first visible lease that satisfies a condition, a transaction's last.
+	 */
 	@Nullable LockLease first(BiPredicate<LockLease, LeaseOrigin> condition) {
 		Entry entry = firstEntry(condition);
 		return (entry != null) ? entry.lease : null;
@@ -112,14 +114,13 @@ final class ThreadLeases {
 	private @Nullable Entry firstEntry(BiPredicate<LockLease, LeaseOrigin> condition) {
 		boolean inLoop = isInLoop();
 		Entry entry = firstEntry(this.running, condition, inLoop);
-		return (entry != null) ? entry : firstEntry(this.kept, condition, inLoop);
+		return (entry != null) ? entry : firstEntry(this.ofTransactions, condition, inLoop);
 	}
 
 	private @Nullable Entry firstEntry(LeaseChain<Entry> chain, BiPredicate<LockLease, LeaseOrigin> condition,
 			boolean inLoop) {
 		for (Entry entry = chain.innermost(); entry != null; entry = entry.outer) {
-			LeaseOrigin state = stateOf(entry, inLoop);
-			if (state != LeaseOrigin.HIDDEN && condition.test(entry.lease, state)) {
+			if (!isHidden(entry, inLoop) && condition.test(entry.lease, entry.origin)) {
 				return entry;
 			}
 		}
@@ -129,8 +130,8 @@ final class ThreadLeases {
 	/** Returns all such leases in the same order, each of them once. */
 	List<LockLease> all(BiPredicate<LockLease, LeaseOrigin> condition) {
 		Set<LockLease> all = new LinkedHashSet<>();
-		first((lease, state) -> {
-			if (condition.test(lease, state)) {
+		first((lease, origin) -> {
+			if (condition.test(lease, origin)) {
 				all.add(lease);
 			}
 			return false;
@@ -138,73 +139,67 @@ final class ThreadLeases {
 		return List.copyOf(all);
 	}
 
-	/** Returns all leases, including hidden ones, without listing them yet. */
-	HeldLeases held() {
-		return held(this.running.innermost()).and(held(this.kept.innermost()));
+	/**
+	 * Returns the leases of the current thread that stay held while a call waits, without
+	 * listing them yet.
+	 * @param blocking whether the thread itself waits. Otherwise only the leases of its
+	 * coroutine count: other code may release its locks before the call has its own
+	 * @return a supplier that any thread may call, or {@code null} if there are none
+	 */
+	static @Nullable Supplier<List<LockLease>> heldDuringWait(boolean blocking) {
+		ThreadLeases thread = find();
+		if (thread == null) {
+			return null;
+		}
+		if (blocking) {
+			return thread.hasEntries() ? thread::includingHidden : null;
+		}
+		List<LockLease> ofCoroutine = thread.ofCoroutine();
+		return ofCoroutine.isEmpty() ? null : () -> ofCoroutine;
 	}
 
-	private static HeldLeases held(@Nullable Entry innermost) {
-		if (innermost == null) {
-			return HeldLeases.NONE;
-		}
-		return () -> {
-			List<LockLease> all = new ArrayList<>();
-			for (Entry entry = innermost; entry != null; entry = entry.outer) {
+	private boolean hasEntries() {
+		return this.running.innermost() != null || this.ofTransactions.innermost() != null;
+	}
+
+	private List<LockLease> includingHidden() {
+		List<LockLease> all = new ArrayList<>();
+		for (LeaseChain<Entry> chain : List.of(this.running, this.ofTransactions)) {
+			for (Entry entry = chain.innermost(); entry != null; entry = entry.outer) {
 				if (!entry.removed) {
 					all.add(entry.lease);
 				}
 			}
-			return all;
-		};
+		}
+		return all;
 	}
 
-	/** Returns the innermost entry that is not kept, which may be hidden. */
+	/** Returns the innermost entry that is not a transaction's. It may be hidden. */
 	@Nullable Entry innermost() {
 		return this.running.innermost();
 	}
 
-	/** Returns the entries for a key, including hidden ones, kept ones last. */
+	/** Returns the entries for a key, including hidden ones, a transaction's last. */
 	List<Entry> withKey(LockKey key) {
 		List<Entry> entries = this.running.withKey(key);
-		if (this.kept.innermost() != null) {
-			entries.addAll(this.kept.withKey(key));
+		if (this.ofTransactions.innermost() != null) {
+			entries.addAll(this.ofTransactions.withKey(key));
 		}
 		return entries;
 	}
 
-	LeaseAccess access(LockKey key, Requester requester) {
-		List<Entry> entries = withKey(key);
-		if (entries.isEmpty() && this.frame == null) {
-			return LeaseAccess.NONE;
-		}
-		boolean inLoop = isInLoop();
-		List<Usable> usable = new ArrayList<>(entries.size());
-		OwnHolder own = ownStream(key);
-		for (Entry entry : entries) {
-			LeaseOrigin state = stateOf(entry, inLoop);
-			if (requester.mayUse(state)) {
-				usable.add(new Usable(entry.lease, state));
-			}
-			else if (state == LeaseOrigin.BLOCKING_CALL) {
-				// A lease that this call has attached again is not a forgotten one.
-				usable.replaceAll((known) -> (known.lease().token() == entry.lease.token())
-						? new Usable(known.lease(), state) : known);
-				own = (own != null) ? own : ownHolder(entry, requester, inLoop);
-			}
-			else if (own == null && state == LeaseOrigin.HIDDEN) {
-				own = ownHolder(entry, requester, inLoop);
-			}
-		}
-		return new LeaseAccess(usable, CallTransaction.NONE, own);
-	}
-
-	private @Nullable OwnHolder ownStream(LockKey key) {
+	/**
+	 * Returns the holder of a key, if the thread is processing a signal of its stream.
+	 */
+	@Nullable OwnHolder ownStream(LockKey key) {
 		for (OpenFrame open = this.frame; open != null; open = open.outer) {
 			if (open.frame instanceof Frame.Signal signal) {
 				LockLease lease = signal.stream().withheld(key);
 				if (lease != null) {
 					Emission stream = signal.stream();
-					// The rest of its minimum hold time is an ordinary wait.
+					// A stream that has ended holds the lock only for its minimum hold
+					// time,
+					// so waiting for it is no deadlock.
 					boolean running = stream.isRunning();
 					return new OwnHolder(lease, Relation.STREAM, () -> running && stream.isRunning());
 				}
@@ -213,49 +208,31 @@ final class ThreadLeases {
 		return null;
 	}
 
-	/**
-	 * Returns the holder of an entry that a coroutine cannot use, if it waits for that.
-	 */
-	private @Nullable OwnHolder ownHolder(Entry entry, Requester requester, boolean inLoop) {
-		OpenFrame innermost = this.frame;
-		if (innermost == null) {
-			return null;
-		}
-		BooleanSupplier onTheStack = () -> !entry.removed;
-		if (innermost.isCurrent(inLoop) && innermost.frame instanceof Frame.Coroutine coroutine
-				&& !coroutine.unconfined()) {
-			return new OwnHolder(entry.lease, Relation.RUN_BLOCKING, onTheStack);
-		}
-		boolean mayHaveEnded = innermost.loopHost != null && innermost.loopHost.continuedInLoop;
-		return (requester == Requester.BLOCKING && !mayHaveEnded)
-				? new OwnHolder(entry.lease, Relation.RESUMED, onTheStack) : null;
-	}
-
 	/** Returns the asynchronous call whose code runs now, if it is known. */
-	@Nullable Call work() {
+	@Nullable Call call() {
 		OpenFrame innermost = this.frame;
-		return (innermost != null && innermost.isCurrent(isInLoop())) ? innermost.frame.work() : null;
+		return (innermost != null && innermost.isCurrent(isInLoop())) ? innermost.frame.call() : null;
 	}
 
 	/** Returns the leases of the coroutine whose code runs now, if it has any. */
-	List<LockLease> ofCoroutine() {
+	private List<LockLease> ofCoroutine() {
 		boolean inLoop = isInLoop();
 		for (OpenFrame open = this.frame; open != null && open.isCurrent(inLoop); open = open.outer) {
 			if (open.frame instanceof Frame.Coroutine coroutine) {
-				return coroutine.leases();
+				return coroutine.enclosing().leases();
 			}
 		}
 		return List.of();
 	}
 
 	/** Makes a lease the innermost one. */
-	Entry add(LockLease lease, LeaseOrigin state) {
-		return add(lease, state, isInLoop());
+	Entry add(LockLease lease, LeaseOrigin origin) {
+		return add(lease, origin, isInLoop());
 	}
 
-	private Entry add(LockLease lease, LeaseOrigin state, boolean inLoop) {
-		Entry entry = new Entry(lease, state, inLoop);
-		if (state != LeaseOrigin.KEPT) {
+	private Entry add(LockLease lease, LeaseOrigin origin, boolean inLoop) {
+		Entry entry = new Entry(lease, origin, inLoop);
+		if (origin != LeaseOrigin.TRANSACTION) {
 			// May fail for lack of memory or stack space, and nothing would end the
 			// scope.
 			entry.show();
@@ -269,14 +246,14 @@ final class ThreadLeases {
 	 * @param leases the leases, innermost first
 	 * @return a scope that this thread must close
 	 */
-	LockContext.Scope open(Frame frame, List<LockLease> leases, LeaseOrigin state) {
+	LockContext.Scope open(Frame frame, List<LockLease> leases, LeaseOrigin origin) {
 		OpenFrame open = new OpenFrame(frame, leases.size());
 		this.frame = open;
 		boolean opened = false;
 		try {
 			changed(innermostMdc());
 			for (int i = leases.size() - 1; i >= 0; i--) {
-				open.entries.add(add(leases.get(i), state, open.inLoop || i < frame.leasesOfLoop()));
+				open.entries.add(add(leases.get(i), origin, open.inLoop || i < frame.leasesOfLoop()));
 			}
 			opened = true;
 			return open;
@@ -291,18 +268,18 @@ final class ThreadLeases {
 
 	private Map<String, String> innermostMdc() {
 		Entry entry = this.running.innermost();
-		entry = (entry != null) ? entry : this.kept.innermost();
+		entry = (entry != null) ? entry : this.ofTransactions.innermost();
 		return (entry != null) ? entry.mdc : Map.of();
 	}
 
 	/** Updates the thread's state after its usable entries have changed. */
 	private void changed(Map<String, String> staleMdc) {
-		if (this.frame == null && this.running.innermost() == null && this.kept.innermost() == null) {
+		if (this.frame == null && !hasEntries()) {
 			CURRENT.set(null);
 		}
 		if (!staleMdc.isEmpty()) {
 			staleMdc.keySet().forEach(MDC::remove);
-			Entry current = firstEntry((lease, state) -> true);
+			Entry current = firstEntry((lease, origin) -> true);
 			if (current != null) {
 				current.show();
 			}
@@ -355,10 +332,10 @@ final class ThreadLeases {
 			return loop != null && loop.getAsBoolean();
 		}
 
-		// Closes later frames as well. The operator flowOn updates the thread's context
-		// again, and does not restore it when the coroutine suspends (kotlinx.coroutines
-		// 1.11). The next task of the thread would hold the locks. It does so when it
-		// has completed instead, on any thread.
+		// Closes later frames as well, or the next task of the thread would hold their
+		// locks. The operator flowOn opens such a frame, and leaves it open when the
+		// coroutine suspends (kotlinx.coroutines 1.11). It closes that frame only when
+		// it has completed, possibly on another thread, where this method does nothing.
 		@Override
 		public void close() {
 			if (CURRENT.get() != ThreadLeases.this || this.closed) {
@@ -378,7 +355,7 @@ final class ThreadLeases {
 	final class Entry extends LeaseChain.Link<Entry> implements LockContext.Scope {
 
 		/** Changes only from {@code ACQUIRED} to {@code BLOCKING_CALL}. */
-		volatile LeaseOrigin state;
+		volatile LeaseOrigin origin;
 
 		private final LeaseChain<Entry> chain;
 
@@ -390,12 +367,36 @@ final class ThreadLeases {
 		/** Whether the event loop on top of a coroutine does not hide it. */
 		private final boolean sharedWithLoop;
 
-		private Entry(LockLease lease, LeaseOrigin state, boolean sharedWithLoop) {
+		private Entry(LockLease lease, LeaseOrigin origin, boolean sharedWithLoop) {
 			super(lease);
-			this.state = state;
-			this.chain = (state == LeaseOrigin.KEPT) ? ThreadLeases.this.kept : ThreadLeases.this.running;
-			this.mdc = LeaseEnding.of(lease).mdc();
+			this.origin = origin;
+			this.chain = (origin == LeaseOrigin.TRANSACTION) ? ThreadLeases.this.ofTransactions
+					: ThreadLeases.this.running;
+			this.mdc = LeaseReports.of(lease).mdc();
 			this.sharedWithLoop = sharedWithLoop;
+		}
+
+		boolean isHidden() {
+			return ThreadLeases.this.isHidden(this, isInLoop());
+		}
+
+		/**
+		 * Returns the holder of this entry, if it cannot continue before the current code
+		 * has its lock.
+		 * @param blocking whether that code blocks the thread while it waits
+		 */
+		@Nullable OwnHolder asOwnHolder(boolean blocking) {
+			OpenFrame innermost = ThreadLeases.this.frame;
+			if (innermost == null) {
+				return null;
+			}
+			BooleanSupplier onTheStack = () -> !this.removed;
+			if (innermost.isCurrent(isInLoop()) && innermost.frame instanceof Frame.Coroutine coroutine
+					&& !coroutine.unconfined()) {
+				return new OwnHolder(this.lease, Relation.RUN_BLOCKING, onTheStack);
+			}
+			boolean mayHaveEnded = innermost.loopHost != null && innermost.loopHost.continuedInLoop;
+			return (blocking && !mayHaveEnded) ? new OwnHolder(this.lease, Relation.RESUMED, onTheStack) : null;
 		}
 
 		private void show() {

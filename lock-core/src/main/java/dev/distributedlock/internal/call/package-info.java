@@ -15,6 +15,23 @@
  */
 /**
  * The locks of one call: their acquisition order, thread binding and release.
+ *
+ * <pre>
+ * Call                       one call: its parent (Enclosing), leases, transaction (CallTransaction) and state
+ * LeaseAccess                which leases it may use for a key
+ * CallParts                  which of its work the release waits for
+ * DelayedCancellation, ReturnedStage, Publishers    work that outlasts its caller or its result
+ *
+ * CallContext                the leases and the call of the current thread
+ * ThreadLeases, LeaseChain   the list behind it, with the LeaseOrigin of each entry
+ * Frame, Emission            where a thread runs code of another call, which hides entries
+ *
+ * LockSequence, AsyncLockSequence, LockBatches      acquire the locks of a call, all or none
+ * LockSource, DecoratedRegistry                     lead to the engine, directly or past a decorator
+ * LeaseGroup, CommandGroup, LockLosses              release them, and report losses
+ *
+ * LeaseEnding, LeaseThreads, LeaseReports           what the library's leases offer beyond LockLease
+ * </pre>
  */
 @Internal
 @NullMarked

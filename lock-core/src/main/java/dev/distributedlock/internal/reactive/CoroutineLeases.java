@@ -17,6 +17,7 @@ package dev.distributedlock.internal.reactive;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +28,8 @@ import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.internal.call.Call;
 import dev.distributedlock.internal.call.CallContext;
+import dev.distributedlock.internal.call.CallParts;
+import dev.distributedlock.internal.call.Enclosing;
 import kotlin.Unit;
 import kotlin.coroutines.AbstractCoroutineContextElement;
 import kotlin.coroutines.ContinuationInterceptor;
@@ -57,7 +60,7 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 
 	private static final boolean REACTOR_IS_PRESENT = isPresent("kotlinx.coroutines.reactor.ReactorContext");
 
-	private final Call work;
+	private final Call call;
 
 	private final Set<Job> registered = ConcurrentHashMap.newKeySet();
 
@@ -65,16 +68,16 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 	private final CompletableFuture<Job> first = new CompletableFuture<>();
 
 	/** Stands for that coroutine while a thread starts it. */
-	private final AtomicReference<Call.@Nullable Part> starting = new AtomicReference<>();
+	private final AtomicReference<CallParts.@Nullable Part> starting = new AtomicReference<>();
 
 	/**
 	 * Creates the element for the coroutines of a call.
-	 * @param work the call
+	 * @param call the call
 	 */
-	public CoroutineLeases(Call work) {
+	public CoroutineLeases(Call call) {
 		super(KEY);
-		this.work = work;
-		work.runsAsCoroutine(UnconfinedLoop::isRunning);
+		this.call = call;
+		call.runsAsCoroutine(UnconfinedLoop::isRunning);
 	}
 
 	private static boolean isPresent(String type) {
@@ -91,35 +94,28 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 	 * Returns what a coroutine must add to its context to run as a call. The publishers
 	 * that it awaits then share the locks as well.
 	 * @param context the context of the coroutine
-	 * @param work the call
+	 * @param call the call
 	 * @return the elements to add
 	 */
-	public static CoroutineContext elementsFor(CoroutineContext context, Call work) {
-		CoroutineLeases element = new CoroutineLeases(work);
-		return REACTOR_IS_PRESENT ? element.plus(Reactor.with(context, work)) : element;
+	public static CoroutineContext elementsFor(CoroutineContext context, Call call) {
+		CoroutineLeases element = new CoroutineLeases(call);
+		return REACTOR_IS_PRESENT ? element.plus(Reactor.with(context, call)) : element;
 	}
 
 	/**
-	 * Returns the leases that a coroutine shares, which may come from a locked publisher.
+	 * Returns what a coroutine inherits, which may come from a locked publisher.
 	 * @param context the context of the coroutine
-	 * @return the leases, innermost first
+	 * @return the innermost call, and the leases
 	 */
-	public static List<LockLease> leasesIn(CoroutineContext context) {
+	public static Enclosing of(CoroutineContext context) {
 		CoroutineLeases element = context.get(KEY);
-		Set<LockLease> all = new LinkedHashSet<>(REACTOR_IS_PRESENT ? Reactor.leases(context) : List.of());
-		all.addAll((element != null) ? element.work.leases() : List.of());
-		return List.copyOf(all);
-	}
-
-	/**
-	 * Returns the innermost locked call that a coroutine belongs to.
-	 * @param context the context of the coroutine
-	 * @return the call, or {@code null} if there is none
-	 */
-	public static @Nullable Call workIn(CoroutineContext context) {
-		CoroutineLeases element = context.get(KEY);
-		Call ofReactor = REACTOR_IS_PRESENT ? Reactor.work(context) : null;
-		return (ofReactor != null || element == null) ? ofReactor : element.work;
+		Enclosing ofPublisher = REACTOR_IS_PRESENT ? Reactor.enclosing(context) : Enclosing.NONE;
+		if (element == null || element.call.forNested() == ofPublisher) {
+			return ofPublisher;
+		}
+		Set<LockLease> all = new LinkedHashSet<>(ofPublisher.leases());
+		all.addAll(element.call.forNested().leases());
+		return new Enclosing(List.copyOf(all), Objects.requireNonNullElse(ofPublisher.call(), element.call));
 	}
 
 	/**
@@ -130,8 +126,8 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 	 */
 	public static @Nullable CoroutineLeases missingFrom(CoroutineContext context) {
 		CoroutineLeases element = context.get(KEY);
-		Call work = workIn(context);
-		return (work == null || (element != null && element.work == work)) ? null : new CoroutineLeases(work);
+		Call call = of(context).call();
+		return (call == null || (element != null && element.call == call)) ? null : new CoroutineLeases(call);
 	}
 
 	/**
@@ -141,8 +137,7 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 	 * @return a scope that must be closed by the current thread, before it suspends
 	 */
 	public static LockContext.Scope enterCaller(CoroutineContext context) {
-		return CallContext.runCoroutine(leasesIn(context), workIn(context), isUnconfined(context),
-				UnconfinedLoop::isRunning);
+		return CallContext.runCoroutine(of(context), isUnconfined(context), UnconfinedLoop::isRunning);
 	}
 
 	/**
@@ -172,8 +167,7 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 	 * @return a scope that must be closed by the current thread
 	 */
 	public LockContext.Scope enter(CoroutineContext context) {
-		return CallContext.runCoroutine(this.work.leases(), this.work, isUnconfined(context),
-				UnconfinedLoop::isRunning);
+		return CallContext.runCoroutine(this.call.forNested(), isUnconfined(context), UnconfinedLoop::isRunning);
 	}
 
 	/**
@@ -190,11 +184,11 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 			start.run();
 			return true;
 		}
-		Call.Part part = element.work.begin(element.work.cutShortFromNow());
+		CallParts.Part part = element.call.parts().add(element.call.parts().cutShortFromNow());
 		try {
 			element.replaceStart(part);
 			// Read after the part has begun, so that a later cancellation finds the part.
-			if (element.work.isCanceled()) {
+			if (element.call.isCanceled()) {
 				return false;
 			}
 			start.run();
@@ -205,8 +199,8 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 		}
 	}
 
-	private void replaceStart(Call.@Nullable Part next) {
-		Call.Part previous = this.starting.getAndSet(next);
+	private void replaceStart(CallParts.@Nullable Part next) {
+		CallParts.Part previous = this.starting.getAndSet(next);
 		if (previous != null) {
 			previous.end();
 		}
@@ -219,10 +213,10 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 	public void register(CoroutineContext context) {
 		Job job = context.get(Job.Key);
 		if (job != null && this.registered.add(job)) {
-			Call.Part part = this.work.begin(job::isCancelled);
+			CallParts.Part part = this.call.parts().add(job::isCancelled);
 			job.invokeOnCompletion((cause) -> {
 				if (cause instanceof CancellationException) {
-					this.work.cutShort();
+					this.call.parts().cutShort();
 				}
 				this.registered.remove(job);
 				part.end();
@@ -260,12 +254,8 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 		/** The key of a transaction, by name because this module does not use Spring. */
 		private static final String TRANSACTION = "org.springframework.transaction.reactive.TransactionContext";
 
-		static List<LockLease> leases(CoroutineContext context) {
-			return ReactorLeases.leases(of(context));
-		}
-
-		static @Nullable Call work(CoroutineContext context) {
-			return ReactorLeases.work(of(context));
+		static Enclosing enclosing(CoroutineContext context) {
+			return ReactorLeases.of(of(context));
 		}
 
 		static boolean hasTransaction(CoroutineContext context) {
@@ -277,8 +267,8 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 			return context.get(Job.Key) instanceof Subscription;
 		}
 
-		static CoroutineContext with(CoroutineContext context, Call work) {
-			return new ReactorContext(ReactorLeases.put(of(context), work.leases(), work));
+		static CoroutineContext with(CoroutineContext context, Call call) {
+			return new ReactorContext(ReactorLeases.put(of(context), call.forNested()));
 		}
 
 		private static Context of(CoroutineContext context) {

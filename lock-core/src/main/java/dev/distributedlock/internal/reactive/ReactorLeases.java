@@ -15,55 +15,37 @@
  */
 package dev.distributedlock.internal.reactive;
 
-import java.util.List;
+import java.util.Objects;
 
-import dev.distributedlock.LockLease;
-import dev.distributedlock.internal.call.Call;
-import org.jspecify.annotations.Nullable;
+import dev.distributedlock.internal.call.Enclosing;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
 /**
- * The leases and the innermost locked call in a Reactor context.
+ * Keeps the innermost locked call and its leases in a Reactor context.
  */
 public final class ReactorLeases {
-
-	private static final Object LEASES = ReactorLeases.class.getName() + ".LEASES";
-
-	private static final Object WORK = ReactorLeases.class.getName() + ".WORK";
 
 	private ReactorLeases() {
 	}
 
 	/**
-	 * Returns the leases in a context.
+	 * Returns what the code under a context inherits.
 	 * @param context the context
-	 * @return the leases, innermost first
+	 * @return the call and the leases
 	 */
-	public static List<LockLease> leases(ContextView context) {
-		@Nullable List<LockLease> leases = context.getOrDefault(LEASES, null);
-		return (leases != null) ? leases : List.of();
+	public static Enclosing of(ContextView context) {
+		return Objects.requireNonNull(context.getOrDefault(Enclosing.class, Enclosing.NONE));
 	}
 
 	/**
-	 * Returns the innermost locked call in a context.
+	 * Returns a context with another call and other leases.
 	 * @param context the context
-	 * @return the call, or {@code null} if there is none
-	 */
-	public static @Nullable Call work(ContextView context) {
-		return context.getOrDefault(WORK, null);
-	}
-
-	/**
-	 * Returns a context with other leases.
-	 * @param context the context
-	 * @param leases the leases, innermost first
-	 * @param work the innermost call, or {@code null} to keep that of the context
+	 * @param enclosing the call and the leases
 	 * @return the new context
 	 */
-	public static Context put(Context context, List<LockLease> leases, @Nullable Call work) {
-		Context withLeases = context.put(LEASES, List.copyOf(leases));
-		return (work != null) ? withLeases.put(WORK, work) : withLeases;
+	public static Context put(Context context, Enclosing enclosing) {
+		return context.put(Enclosing.class, enclosing);
 	}
 
 }

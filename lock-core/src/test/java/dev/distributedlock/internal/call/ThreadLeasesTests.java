@@ -72,7 +72,7 @@ class ThreadLeasesTests {
 			}
 			scopes.forEach(LockContext.Scope::close);
 			leases.forEach(LockLease::close);
-			assertThat(CallContext.held()).isSameAs(HeldLeases.NONE);
+			assertThat(Call.blocking().holdsAny()).isFalse();
 		}
 	}
 

@@ -21,6 +21,7 @@ import dev.distributedlock.LockLostException
 import dev.distributedlock.LockRegistry
 import dev.distributedlock.LockRequest
 import dev.distributedlock.internal.call.Call
+import dev.distributedlock.internal.call.DecoratedRegistry
 import dev.distributedlock.internal.call.DelayedCancellation
 import dev.distributedlock.internal.call.LeaseEnding
 import dev.distributedlock.internal.call.LockLosses
@@ -37,7 +38,6 @@ import kotlinx.coroutines.isActive
 import kotlinx.coroutines.withContext
 import java.util.concurrent.CompletableFuture
 import java.util.concurrent.CompletionStage
-import kotlin.coroutines.CoroutineContext
 
 /**
  * Runs [body] under a lock, in the caller's context. Waits and releases without blocking a thread.
@@ -71,13 +71,16 @@ import kotlin.coroutines.CoroutineContext
  */
 public suspend fun <T> LockRegistry.withLock(request: LockRequest, body: suspend (lease: LockLease) -> T): T {
 	val caller = currentCoroutineContext()
-	val lease = acquireOrRelease(request, caller)
-	var work: Call? = null
+	val (call, grant) = CoroutineLeases.enterCaller(caller).use {
+		val call = Call.detached(listOf(request), CoroutineLeases.of(caller))
+		call to DecoratedRegistry.acquireAsync(this, request, call)
+	}
+	val lease = grant.awaitOrRelease()
 	var began = false
 	var stage: ReturnedStage? = null
 	suspend fun end() {
 		val release = { if (began) lease.closeAsync() else LeaseEnding.of(lease).releaseUnusedAsync() }
-		val endWork = { work?.end(release) ?: release() }
+		val endWork = { call.end(release) }
 		stage?.thenRelease(endWork) ?: endWork().awaitInAnyCase()
 	}
 	val result = try {
@@ -89,10 +92,9 @@ public suspend fun <T> LockRegistry.withLock(request: LockRequest, body: suspend
 			)
 		}
 		// This may run out of memory, and the lease must still be closed in that case.
-		val begun = Call(listOf(lease), CoroutineLeases.leasesIn(caller), CoroutineLeases.workIn(caller))
-		work = begun
-		begun.abandonIf { !caller.isActive }
-		withDelayedCancellation(begun) {
+		call.begin(listOf(lease))
+		call.abandonIf { !caller.isActive }
+		withDelayedCancellation(call) {
 			began = true
 			body(lease).also { returned ->
 				Publishers.refuse(returned, lease.name())
@@ -101,7 +103,7 @@ public suspend fun <T> LockRegistry.withLock(request: LockRequest, body: suspend
 		}
 	} catch (failure: Throwable) {
 		if (failure is CancellationException) {
-			work?.cancel()
+			call.cancel()
 		}
 		try {
 			end()
@@ -116,7 +118,7 @@ public suspend fun <T> LockRegistry.withLock(request: LockRequest, body: suspend
 }
 
 /** Runs [body] as the work of a call, and does not return before it has ended. */
-private suspend fun <T> withDelayedCancellation(work: Call, body: suspend () -> T): T {
+private suspend fun <T> withDelayedCancellation(call: Call, body: suspend () -> T): T {
 	val caller = currentCoroutineContext()
 	caller.ensureActive()
 	val parent = Job()
@@ -129,11 +131,11 @@ private suspend fun <T> withDelayedCancellation(work: Call, body: suspend () -> 
 			cause == null -> Unit
 			// The transaction is rolled back, so further statements would be auto-committed.
 			CoroutineLeases.isInTransaction(caller) -> cancel()
-			else -> DelayedCancellation.schedule(work, end, cancel)
+			else -> DelayedCancellation.schedule(call, end, cancel)
 		}
 	}
 	try {
-		return withContext(CoroutineLeases.elementsFor(caller, work) + parent) { body() }.also { caller.ensureActive() }
+		return withContext(CoroutineLeases.elementsFor(caller, call) + parent) { body() }.also { caller.ensureActive() }
 	} finally {
 		sentinel.complete()
 		parent.complete()
@@ -142,14 +144,11 @@ private suspend fun <T> withDelayedCancellation(work: Call, body: suspend () -> 
 }
 
 /** Waits for a lease. Releases a lease that is granted after the coroutine was canceled. */
-private suspend fun LockRegistry.acquireOrRelease(request: LockRequest, caller: CoroutineContext): LockLease {
-	val grant = CoroutineLeases.enterCaller(caller).use { acquireAsync(request) }
-	return try {
-		grant.await()
-	} catch (failure: Throwable) {
-		grant.whenComplete { late, _ -> late?.let(LeaseEnding::of)?.releaseUnusedAsync() }
-		throw failure
-	}
+private suspend fun CompletionStage<LockLease>.awaitOrRelease(): LockLease = try {
+	await()
+} catch (failure: Throwable) {
+	whenComplete { late, _ -> late?.let(LeaseEnding::of)?.releaseUnusedAsync() }
+	throw failure
 }
 
 private suspend fun CompletionStage<Void>.awaitInAnyCase() {

@@ -44,6 +44,13 @@ final class BlockingCall {
 
 	static @Nullable Object run(Supplier<LockTemplate> template, Supplier<LockTransactions> transactions,
 			LockedMethod operation, MethodInvocation invocation) throws Throwable {
+		return underLocks(template, operation, invocation,
+				(held) -> resultOf(held, transactions, operation, invocation));
+	}
+
+	/** Acquires the leases of a call, runs code under them, and releases them. */
+	static @Nullable Object underLocks(Supplier<LockTemplate> template, LockedMethod operation,
+			MethodInvocation invocation, Body body) throws Throwable {
 		List<LockRequest> requests = operation.requestsFor(invocation);
 		LeaseGroup held;
 		try {
@@ -58,24 +65,29 @@ final class BlockingCall {
 		// as a suppressed exception. If the method returns normally, the caller gets an
 		// exception if the lock was lost.
 		try (held) {
-			try {
-				return ReturnedStage.resultOf(held, invocation.proceed(), operation.results()::check);
+			return body.run(held);
+		}
+	}
+
+	private static @Nullable Object resultOf(LeaseGroup held, Supplier<LockTransactions> transactions,
+			LockedMethod operation, MethodInvocation invocation) throws Throwable {
+		try {
+			return ReturnedStage.resultOf(held, invocation.proceed(), operation.results()::check);
+		}
+		catch (Exception ex) {
+			DistributedLockException lock = LockLosses.unwrap(ex);
+			if (lock == null) {
+				throw ex;
 			}
-			catch (Exception ex) {
-				DistributedLockException lock = LockLosses.unwrap(ex);
-				if (lock == null) {
-					throw ex;
-				}
-				// Only the method's own transaction is known to contain all of its work.
-				boolean rolledBack = transactions.get() instanceof InterceptedTransactions intercepted
-						&& intercepted.isUndoneBy(invocation, held.all(), ex);
-				boolean retryable = rolledBack && ex instanceof LockLostException && ex.getCause() != null;
-				Throwable failure = retryable ? ex : LockLosses.outOfBody(ex);
-				if (rolledBack) {
-					NestedFailure.rolledBack(lock);
-				}
-				throw failure;
+			// Only the method's own transaction is known to contain all of its work.
+			boolean rolledBack = transactions.get() instanceof InterceptedTransactions intercepted
+					&& intercepted.isUndoneBy(invocation, held.all(), ex);
+			boolean retryable = rolledBack && ex instanceof LockLostException && ex.getCause() != null;
+			Throwable failure = retryable ? ex : LockLosses.outOfBody(ex);
+			if (rolledBack) {
+				NestedFailure.rolledBack(lock);
 			}
+			throw failure;
 		}
 	}
 
@@ -89,6 +101,13 @@ final class BlockingCall {
 		catch (Exception ex) {
 			throw LockLosses.outOfBody(ex);
 		}
+	}
+
+	/** Code that runs under the leases of a call. */
+	interface Body {
+
+		@Nullable Object run(LeaseGroup held) throws Throwable;
+
 	}
 
 }

@@ -57,6 +57,8 @@ final class CallerBoundary implements Emission {
 
 	private volatile @Nullable Call caller;
 
+	private volatile Scannable subscriber = Scannable.from(null);
+
 	private final Disposable.Swap attempt = Disposables.swap();
 
 	private volatile boolean ended;
@@ -116,11 +118,17 @@ final class CallerBoundary implements Emission {
 
 			@Override
 			public void subscribe(CoreSubscriber<? super Object> subscriber) {
-				CallerBoundary.this.caller = ReactorLeases.work(subscriber.currentContext());
+				CallerBoundary.this.caller = ReactorLeases.of(subscriber.currentContext()).call();
+				CallerBoundary.this.subscriber = Scannable.from(subscriber);
 				this.source.subscribe(new Relay(subscriber));
 			}
 
 		};
+	}
+
+	/** Returns the first operator of the caller. */
+	Scannable subscriber() {
+		return this.subscriber;
 	}
 
 	/**

@@ -16,15 +16,11 @@
 package dev.distributedlock.interceptor.call;
 
 import java.lang.reflect.Method;
-import java.util.List;
 import java.util.function.Supplier;
 
-import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockRegistry;
-import dev.distributedlock.LockRequest;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
-import dev.distributedlock.internal.call.LeaseGroup;
 import dev.distributedlock.internal.hook.LockTransactions;
 import dev.distributedlock.job.JobLocks;
 import dev.distributedlock.support.LockTemplate;
@@ -112,19 +108,10 @@ public final class DistributedLockAdvisor extends StaticMethodMatcherPointcutAdv
 		};
 	}
 
+	// Only the inner advice knows whether a failure comes from the method.
 	private @Nullable Object runInLineWithLeases(LockedMethod operation, MethodInvocation invocation) throws Throwable {
-		List<LockRequest> requests = operation.requestsFor(invocation);
-		LeaseGroup held;
-		try {
-			held = template(invocation).acquire(operation.location(), requests, invocation.getArguments());
-		}
-		catch (LockBusyException ex) {
-			return operation.whenBusy().respond(ex);
-		}
-		// Only the inner advice knows whether a failure comes from the method.
-		try (held) {
-			return this.locksInTransaction.runInLine(operation, invocation);
-		}
+		return BlockingCall.underLocks(() -> template(invocation), operation, invocation,
+				(held) -> this.locksInTransaction.runInLine(operation, invocation));
 	}
 
 	JobLocks jobs() {

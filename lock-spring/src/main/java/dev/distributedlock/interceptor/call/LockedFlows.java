@@ -42,7 +42,7 @@ import reactor.core.publisher.Mono;
  * Converts the {@code Flow} of a locked function to a publisher and back, and knows which
  * coroutine collects it.
  */
-public final class LockedFlows {
+final class LockedFlows {
 
 	/** Replaces null, which a Flow may emit but a publisher may not. */
 	private static final Object NULL = new Object();
@@ -114,7 +114,7 @@ public final class LockedFlows {
 	 */
 	// Not flowOn, which neither attaches the leases again after the collector has
 	// suspended, nor always removes them from the thread.
-	public static @Nullable Object rejoin(@Nullable Object returned) {
+	static @Nullable Object rejoin(@Nullable Object returned) {
 		if (!(returned instanceof Flow<?> flow)) {
 			return returned;
 		}

@@ -16,22 +16,16 @@
 package dev.distributedlock.interceptor.call;
 
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 
-import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
-import dev.distributedlock.internal.call.LeaseAccess;
+import dev.distributedlock.internal.call.Call;
 import dev.distributedlock.internal.call.LeaseGroup;
-import dev.distributedlock.internal.call.LeaseOrigin;
+import dev.distributedlock.internal.call.LeaseThreads;
 import dev.distributedlock.internal.call.LockSequence;
 import reactor.core.publisher.Mono;
-
-import org.springframework.core.task.SimpleAsyncTaskExecutor;
 
 /**
  * The locks that one subscription has requested, until its work takes them over or the
@@ -39,29 +33,18 @@ import org.springframework.core.task.SimpleAsyncTaskExecutor;
  */
 // Reactor silently drops a value if the subscriber cancels after the value is available
 // but before it is requested. The lock would then stay held with nobody to release it.
-// This class therefore decides atomically who takes over the locks: the work, or the code
-// that releases them unused.
+// The state of the Call therefore decides who takes over the locks: the work, or the
+// code that releases them unused.
 final class LocksOfSubscription {
 
-	private static final Executor NEW_THREADS = new SimpleAsyncTaskExecutor("distributed-lock-call-");
-
-	private final Map<LockKey, LeaseAccess> access;
+	private final Call call;
 
 	private final CompletableFuture<LeaseGroup> acquisition;
 
-	private final AtomicBoolean decided = new AtomicBoolean();
-
-	/**
-	 * Requests locks.
-	 * @param access what the subscriber may use instead of a new grant, for each key
-	 */
-	LocksOfSubscription(LockSequence sequence, Map<LockKey, LeaseAccess> access) {
-		this.access = access;
-		this.acquisition = sequence.acquireForCall(this::access, Runnable::run);
-	}
-
-	private LeaseAccess access(LockKey key) {
-		return this.access.getOrDefault(key, LeaseAccess.NONE);
+	/** Requests the locks of a call. */
+	LocksOfSubscription(LockSequence sequence, Call call) {
+		this.call = call;
+		this.acquisition = sequence.acquireFor(call, Runnable::run);
 	}
 
 	/**
@@ -78,7 +61,7 @@ final class LocksOfSubscription {
 		Mono<LeaseGroup> granted = Mono.fromFuture(this.acquisition).flatMap((held) -> {
 			// Only the subscriber reads the array.
 			boolean here = Thread.currentThread() == subscriber && subscribing[0];
-			return (here && held.all().stream().anyMatch(this::isNewGrant)) ? onNewThread(held) : Mono.just(held);
+			return (here && hasNewGrant(held)) ? onOtherThread(held) : Mono.just(held);
 		});
 		return Mono.fromDirect((locks) -> {
 			granted.subscribe(locks);
@@ -86,27 +69,19 @@ final class LocksOfSubscription {
 		});
 	}
 
-	private boolean isNewGrant(LockLease lease) {
-		return !isShared(lease)
-				&& access(lease.key()).kept(lease.key()).stream().noneMatch((kept) -> kept.token() == lease.token());
-	}
-
-	/** Returns whether a lease is nested in a running call of the subscriber. */
-	private boolean isShared(LockLease lease) {
-		return access(lease.key()).usable()
-			.stream()
-			.anyMatch((outer) -> outer.state() != LeaseOrigin.KEPT && outer.lease().token() == lease.token());
-	}
-
 	/** Returns the leases for locks that the subscriber does not share. */
 	List<LockLease> notShared(LeaseGroup held) {
-		return held.all().stream().filter((lease) -> !isShared(lease)).toList();
+		return held.all().stream().filter((lease) -> !this.call.access(lease.key()).isShared(lease)).toList();
 	}
 
-	private static Mono<LeaseGroup> onNewThread(LeaseGroup held) {
+	private boolean hasNewGrant(LeaseGroup held) {
+		return held.all().stream().anyMatch((lease) -> this.call.access(lease.key()).isNewGrant(lease));
+	}
+
+	private static Mono<LeaseGroup> onOtherThread(LeaseGroup held) {
 		return Mono.create((sink) -> {
 			try {
-				NEW_THREADS.execute(() -> sink.success(held));
+				LeaseThreads.of(held.all().get(0)).start(() -> sink.success(held));
 			}
 			// If no thread can be created, fall back to the current one.
 			catch (RuntimeException | Error ex) {
@@ -116,20 +91,12 @@ final class LocksOfSubscription {
 	}
 
 	/**
-	 * Takes over the locks.
-	 * @return {@code false} if the subscriber has already canceled
-	 */
-	boolean take() {
-		return this.decided.compareAndSet(false, true);
-	}
-
-	/**
 	 * Releases the unused locks, now or when they are granted, unless the work has taken
 	 * them over.
 	 * @return whether the work will never begin
 	 */
 	boolean giveUp() {
-		if (!this.decided.compareAndSet(false, true)) {
+		if (!this.call.withdraw()) {
 			return false;
 		}
 		CompletionStage<LeaseGroup> grant = this.acquisition;

@@ -19,20 +19,24 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 import dev.distributedlock.LockContext;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockRequest;
 import org.jspecify.annotations.Nullable;
-import reactor.core.CoreSubscriber;
 import reactor.core.Scannable;
 import reactor.core.Scannable.Attr;
-import reactor.core.publisher.Flux;
-import reactor.core.publisher.FluxOperator;
 
 /**
  * Finds the locked streams whose element a call processes, even if its caller has
  * switched threads since. A call that would be skipped because of one of them fails
- * instead. Other calls fail anyway, so they are spared the search.
+ * instead. Other calls fail anyway, so they are spared the search. So is a call whose
+ * keys no running stream has.
  */
 // Such a call is subscribed to by an operator, such as concatMap, whose source leads to
 // the stream. A stream that is only another inner publisher of that operator is
@@ -43,29 +47,38 @@ final class OwnStreams {
 	static final Attr<CallerBoundary> BOUNDARY = new Attr<>(null) {
 	};
 
+	/** How many running streams have each key. */
+	private static final Map<LockKey, Integer> STREAMS = new ConcurrentHashMap<>();
+
 	private OwnStreams() {
 	}
 
-	/** Returns a call that is subscribed to as if within a signal of these streams. */
-	static Flux<Object> noticedBy(Flux<Object> call) {
-		return new FluxOperator<Object, Object>(call) {
+	/**
+	 * Records that a stream has begun.
+	 * @param leases the leases that it does not share with its caller
+	 * @return the action to run once, when it has ended
+	 */
+	static Runnable begin(List<LockLease> leases) {
+		leases.forEach((lease) -> STREAMS.merge(lease.key(), 1, Integer::sum));
+		return () -> leases
+			.forEach((lease) -> STREAMS.computeIfPresent(lease.key(), (key, count) -> (count > 1) ? count - 1 : null));
+	}
 
-			@Override
-			public void subscribe(CoreSubscriber<? super Object> subscriber) {
-				within(feeding(Scannable.from(subscriber)), () -> this.source.subscribe(subscriber));
-			}
-
-		};
+	/**
+	 * Returns the running streams that lead to a subscriber, if any has a requested key.
+	 */
+	static List<CallerBoundary> blocking(List<LockRequest> requests, Scannable subscriber) {
+		return requests.stream().anyMatch((request) -> STREAMS.containsKey(request.key())) ? feeding(subscriber)
+				: List.of();
 	}
 
 	/** Runs code as if within a signal of each stream. */
-	static void within(List<CallerBoundary> streams, Runnable code) {
+	static <T> T within(List<CallerBoundary> streams, Supplier<T> code) {
 		if (streams.isEmpty()) {
-			code.run();
-			return;
+			return code.get();
 		}
 		try (LockContext.Scope scope = streams.get(0).enterCaller()) {
-			within(streams.subList(1, streams.size()), code);
+			return within(streams.subList(1, streams.size()), code);
 		}
 	}
 

@@ -18,6 +18,7 @@ package dev.distributedlock.interceptor.call;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.internal.call.Call;
 import dev.distributedlock.internal.call.CallContext;
+import dev.distributedlock.internal.call.CallParts;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscriber;
@@ -53,30 +54,30 @@ interface PublishedWork extends Publisher<Object> {
 
 		private final ReactiveAdapter adapter;
 
-		private final DetachedCall call;
+		private final DetachedCall method;
 
-		private final Call work;
+		private final Call call;
 
 		private volatile @Nullable Thread starter;
 
-		private volatile Call.@Nullable Part start;
+		private volatile CallParts.@Nullable Part start;
 
 		private volatile boolean stopped;
 
-		Adapted(ReactiveAdapter adapter, DetachedCall call, Call work) {
+		Adapted(ReactiveAdapter adapter, DetachedCall method, Call call) {
 			this.adapter = adapter;
+			this.method = method;
 			this.call = call;
-			this.work = work;
 		}
 
 		@Override
 		public LockContext.Scope enter() {
-			return CallContext.runPublisher(this.work);
+			return CallContext.runPublisher(this.call);
 		}
 
 		@Override
 		public void subscribe(Subscriber<? super Object> subscriber) {
-			Call.Part part = this.work.begin(() -> this.stopped || this.work.isCanceled());
+			CallParts.Part part = this.call.parts().add(() -> this.stopped || this.call.isCanceled());
 			try {
 				this.start = part;
 				this.starter = Thread.currentThread();
@@ -90,7 +91,7 @@ interface PublishedWork extends Publisher<Object> {
 		@SuppressWarnings("unchecked")
 		private Publisher<Object> proceed() {
 			try {
-				Object returned = this.call.proceed();
+				Object returned = this.method.proceed();
 				return (returned != null) ? (Publisher<Object>) (Publisher<?>) this.adapter.toPublisher(returned)
 						: Flux.empty();
 			}
@@ -103,7 +104,7 @@ interface PublishedWork extends Publisher<Object> {
 		@Override
 		public void stop() {
 			this.stopped = true;
-			Call.Part part = this.start;
+			CallParts.Part part = this.start;
 			// A thread that ends its own work does not wait for itself.
 			if (part != null && this.starter == Thread.currentThread()) {
 				part.end();

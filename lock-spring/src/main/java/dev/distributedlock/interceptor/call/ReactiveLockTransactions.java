@@ -21,7 +21,6 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.internal.call.Call;
 import dev.distributedlock.internal.call.CallTransaction;
-import dev.distributedlock.internal.call.HeldLeases;
 import dev.distributedlock.internal.hook.LockTransactions;
 import org.aopalliance.intercept.MethodInvocation;
 import reactor.core.publisher.Mono;
@@ -70,10 +69,10 @@ public interface ReactiveLockTransactions {
 	/**
 	 * Lets a call know whether a transaction that its work has begun is still active.
 	 * @param context the Reactor context for the work
-	 * @param work the call
+	 * @param call the call
 	 * @return the context to use instead
 	 */
-	default Context watch(Context context, Call work) {
+	default Context watch(Context context, Call call) {
 		return context;
 	}
 
@@ -85,19 +84,11 @@ public interface ReactiveLockTransactions {
 		Active NONE = (leases) -> LockTransactions.Release.AT_ONCE;
 
 		/**
-		 * Returns the leases that the transaction, or one that it has suspended, keeps.
+		 * Returns the leases of the transaction, and of those that it has suspended.
 		 * @return the leases
 		 */
-		default CallTransaction kept() {
+		default CallTransaction leases() {
 			return CallTransaction.NONE;
-		}
-
-		/**
-		 * Returns all leases that the transaction keeps.
-		 * @return the leases
-		 */
-		default HeldLeases held() {
-			return HeldLeases.NONE;
 		}
 
 		/**

@@ -17,16 +17,33 @@
  * Runs calls to locked methods.
  *
  * <pre>
- * DistributedLockAdvisor       selects the locked methods, and the kind of call by their return type:
- *   BlockingCall               until the method has returned
- *   JobCalls                   the same for scheduled jobs, through JobLocks
- *   StageCall                  until its stage is complete; on an event loop, PublisherCall
- *   PublisherCall              until the subscription has ended; LocksOfSubscription
- *   CoroutineCall              until the coroutine has ended: suspending functions and flows,
- *                              through PublisherCall; LeasesOfCoroutine
- *   TransactionLockAdvisor     until its transaction has ended; TransactionLine
- * DetachedCall                 a call that continues after its proxy has returned
- * ArgumentValidation               puts argument validation before the lock
+ * DistributedLockAdvisor     selects the locked methods, and the kind of call by their return type:
+ *   BlockingCall             until the method has returned
+ *   JobCalls                 the same for scheduled jobs, through JobLocks
+ *   StageCall                until its stage is complete; on an event loop, PublisherCall
+ *   PublisherCall            until the subscription has ended
+ *   CoroutineCall            suspending functions and flows, through PublisherCall
+ *   TransactionLockAdvisor   until its transaction has ended
+ *
+ * Publishers and coroutines
+ *
+ * LocksOfSubscription        the locks, until the work or a cancellation takes them over
+ * PublishedWork              the method under its locks, as a publisher
+ * DetachedCall               calls the method after its proxy has returned
+ * CallerBoundary             hides the locks from the operators of the caller
+ * OwnStreams                 finds the stream that a call would wait for
+ * LockedFlows                converts between flows and publishers
+ * CoroutineAdvisor           keeps a function in its call, inside the transaction advice
+ *
+ * Transactions
+ *
+ * InterceptedTransactions, ReactiveLockTransactions    what a call asks about them
+ * TransactionLine, TransactionLocking, RowLocks        transaction-scoped locks
+ * TransactionLockReporter, TransactionLockMeters       their events and meters
+ *
+ * The chain of advice
+ *
+ * AdviceOrder, ArgumentValidation, NestedProxies       what runs outside and inside the lock
  * </pre>
  *
  * The registry's LockSequence acquires the locks of a call. A blocking call uses it

@@ -209,7 +209,8 @@ class LockSequenceTests {
 		assertThatExceptionOfType(OutOfMemoryError.class)
 			.isThrownBy(() -> new LockTemplate(registry).execute(C, (lease) -> lease));
 		assertThat(this.locks.releases()).containsExactly(B.key(), A.key(), C.key());
-		assertThat(new LockSequence(registry, List.of(A)).acquireForCall((task) -> new Thread(task).start()))
+		assertThat(new LockSequence(registry, List.of(A)).acquireFor(
+				Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE), (task) -> new Thread(task).start()))
 			.failsWithin(10, TimeUnit.SECONDS)
 			.withThrowableThat()
 			.withCauseInstanceOf(OutOfMemoryError.class);
@@ -230,10 +231,11 @@ class LockSequenceTests {
 	void locksAreReleasedIfTheCallerHasCompletedTheFutureItself() {
 		AtomicReference<CompletableFuture<LeaseGroup>> result = new AtomicReference<>();
 		CompletableFuture<LockLease> late = new CompletableFuture<>();
-		result.set(new LockSequence(new Registry((request) -> late), List.of(A)).acquireForCall((task) -> {
-			result.get().complete(new LeaseGroup(List.of()));
-			throw new RejectedExecutionException("planned by test");
-		}));
+		result.set(new LockSequence(new Registry((request) -> late), List.of(A))
+			.acquireFor(Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE), (task) -> {
+				result.get().complete(new LeaseGroup(List.of()));
+				throw new RejectedExecutionException("planned by test");
+			}));
 		late.complete(this.locks.acquire(A));
 		assertThat(this.locks.releases()).containsExactly(A.key());
 	}
@@ -246,9 +248,10 @@ class LockSequenceTests {
 			}
 			return CompletableFuture.completedFuture(endingOnce(this.locks.acquire(request)));
 		});
-		CompletableFuture<LeaseGroup> result = new LockSequence(registry, List.of(A, B)).acquireForCall((task) -> {
-			throw new RejectedExecutionException("planned by test");
-		});
+		CompletableFuture<LeaseGroup> result = new LockSequence(registry, List.of(A, B))
+			.acquireFor(Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE), (task) -> {
+				throw new RejectedExecutionException("planned by test");
+			});
 		assertThat(result).failsWithin(10, TimeUnit.SECONDS);
 		assertThat(this.locks.releases()).containsExactly(A.key());
 	}
@@ -299,9 +302,9 @@ class LockSequenceTests {
 		Registry registry = new Registry((request) -> CompletableFuture.completedFuture(this.locks.acquire(request)));
 		LockSequence sequence = new LockSequence(registry, List.of(A.waitTime(Duration.ofSeconds(5))))
 			.limitedBy(DEFAULTS, clock::get);
-		sequence.acquireForCall(Runnable::run).join();
+		sequence.acquireFor(Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE), Runnable::run).join();
 		clock.addAndGet(Duration.ofSeconds(3).toNanos());
-		sequence.acquireForCall(Runnable::run).join();
+		sequence.acquireFor(Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE), Runnable::run).join();
 		assertThat(this.locks.requests()).extracting((request) -> request.options().waitTime())
 			.containsExactly(Duration.ofSeconds(5), Duration.ofSeconds(2));
 	}
@@ -319,7 +322,9 @@ class LockSequenceTests {
 		new LockSequence(registry, requests).limitedBy(DEFAULTS, clock::get).acquire();
 		assertThat(this.locks.requests()).extracting((request) -> request.options().waitTime())
 			.containsExactly(Duration.ofSeconds(5), Duration.ofSeconds(2), Duration.ZERO);
-		new LockSequence(registry, requests).limitedBy(DEFAULTS, clock::get).acquireForCall(Runnable::run).join();
+		new LockSequence(registry, requests).limitedBy(DEFAULTS, clock::get)
+			.acquireFor(Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE), Runnable::run)
+			.join();
 		assertThat(this.locks.requests().subList(3, 6)).extracting((request) -> request.options().waitTime())
 			.containsExactly(Duration.ofSeconds(5), Duration.ofSeconds(2), Duration.ZERO);
 	}
@@ -350,7 +355,8 @@ class LockSequenceTests {
 
 	private static CompletableFuture<LeaseGroup> acquireAsync(
 			Function<LockRequest, CompletionStage<LockLease>> acquisition) {
-		return new LockSequence(new Registry(acquisition), List.of(A, B, C)).acquireForCall(Runnable::run);
+		return new LockSequence(new Registry(acquisition), List.of(A, B, C))
+			.acquireFor(Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE), Runnable::run);
 	}
 
 	/** Makes the future that runs an action throw, because it asks for this string. */

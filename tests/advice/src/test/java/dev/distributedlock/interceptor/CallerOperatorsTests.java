@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -40,10 +41,14 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.reactivestreams.Subscription;
 import org.slf4j.MDC;
 import reactor.adapter.JdkFlowAdapter;
+import reactor.core.CoreSubscriber;
+import reactor.core.Scannable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Operators;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
 
@@ -263,6 +268,19 @@ class CallerOperatorsTests {
 	}
 
 	@Test
+	void callThatNoStreamCanBlockDoesNotSearchItsPipeline() {
+		with((account) -> {
+			account.pending(() -> Flux.range(0, 2)).blockLast(LONG);
+			AtomicInteger searches = new AtomicInteger();
+			Flux<Long> calls = account.feed(() -> Flux.range(0, 3))
+				.transform(Operators.<Integer, Integer>lift((source, subscriber) -> new Searched(subscriber, searches)))
+				.concatMap((i) -> account.offer());
+			assertSeparateHolders(3, calls);
+			assertThat(searches).hasValue(0);
+		});
+	}
+
+	@Test
 	void minimumHoldTimeOfAStreamThatHasEndedSkipsACall() {
 		with((account) -> assertThat(
 				account.throttled().collectList().flatMap((all) -> account.offer()).blockOptional(LONG))
@@ -338,6 +356,60 @@ class CallerOperatorsTests {
 					elements.subscribe(subscriber);
 				}
 			});
+		}
+
+	}
+
+	/** An operator that counts how often a search passes it. */
+	private static final class Searched implements CoreSubscriber<Integer>, Subscription, Scannable {
+
+		private final CoreSubscriber<? super Integer> subscriber;
+
+		private final AtomicInteger searches;
+
+		private Subscription source = Operators.emptySubscription();
+
+		Searched(CoreSubscriber<? super Integer> subscriber, AtomicInteger searches) {
+			this.subscriber = subscriber;
+			this.searches = searches;
+		}
+
+		@Override
+		@SuppressWarnings("rawtypes")
+		public Object scanUnsafe(Scannable.Attr key) {
+			this.searches.incrementAndGet();
+			return null;
+		}
+
+		@Override
+		public void onSubscribe(Subscription subscription) {
+			this.source = subscription;
+			this.subscriber.onSubscribe(this);
+		}
+
+		@Override
+		public void onNext(Integer element) {
+			this.subscriber.onNext(element);
+		}
+
+		@Override
+		public void onError(Throwable failure) {
+			this.subscriber.onError(failure);
+		}
+
+		@Override
+		public void onComplete() {
+			this.subscriber.onComplete();
+		}
+
+		@Override
+		public void request(long count) {
+			this.source.request(count);
+		}
+
+		@Override
+		public void cancel() {
+			this.source.cancel();
 		}
 
 	}

@@ -25,6 +25,7 @@ import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.internal.call.CallTransaction;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.testsupport.HeldBackReleases;
 import org.awaitility.Awaitility;
@@ -54,7 +55,7 @@ class KeptLocksTests {
 
 	private final LossCheck losses = new LossCheck();
 
-	private final KeptLocks locks = new KeptLocks(this.losses, "checkout");
+	private final KeptLocks locks = new KeptLocks(this.losses, "checkout", CallTransaction.NONE);
 
 	@AfterEach
 	void close() {
@@ -165,7 +166,7 @@ class KeptLocksTests {
 	@ParameterizedTest
 	@NullAndEmptySource
 	void transactionWithoutANameIsCalledUnnamed(@Nullable String name) {
-		KeptLocks unnamed = new KeptLocks(this.losses, name);
+		KeptLocks unnamed = new KeptLocks(this.losses, name, CallTransaction.NONE);
 		unnamed.keep(lost("a"));
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> unnamed.check(List.of()))
 			.withMessageStartingWith("Transaction (unnamed) is rolled back");

@@ -36,7 +36,7 @@ import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.annotation.LockMode;
 import dev.distributedlock.annotation.WhenBusy;
 import dev.distributedlock.fencing.FencingToken;
-import dev.distributedlock.internal.call.CallContext;
+import dev.distributedlock.internal.call.Call;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.DelegatingLockStore;
@@ -284,7 +284,7 @@ class LaterCallsTests {
 	void keptLockCountsForDeadlockDetection() {
 		inTransaction((test) -> {
 			LockLease kept = test.orders.blocking(LockContext::current);
-			assertThat(CallContext.held().list()).containsExactly(kept);
+			assertThat(Call.blocking().held()).containsExactly(kept);
 		});
 	}
 

@@ -39,6 +39,9 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.fencing.FencingToken;
+import dev.distributedlock.internal.call.Call;
+import dev.distributedlock.internal.call.CallTransaction;
+import dev.distributedlock.internal.call.Enclosing;
 import dev.distributedlock.internal.call.LockSequence;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
@@ -141,7 +144,7 @@ class ManyLocksTests {
 				.toList();
 			try (LockLeases outer = registry.acquireAll(requests)) {
 				assertThat(LockSequence.of(registry, requests)
-					.acquireForCall(Runnable::run)
+					.acquireFor(Call.ofMethod(requests, Enclosing.NONE, CallTransaction.NONE), Runnable::run)
 					.thenCompose(LockLeases::closeAsync)).succeedsWithin(LONG);
 				assertThat(outer.areValid()).isTrue();
 			}

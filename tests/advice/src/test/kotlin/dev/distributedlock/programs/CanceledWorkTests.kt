@@ -18,6 +18,7 @@ package dev.distributedlock.programs
 import dev.distributedlock.LockLostException
 import dev.distributedlock.interceptor.call.CoroutineCall
 import dev.distributedlock.internal.call.Call
+import dev.distributedlock.internal.call.Enclosing
 import dev.distributedlock.internal.reactive.CoroutineLeases
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.Dispatchers
@@ -204,10 +205,10 @@ internal class CanceledWorkTests {
 	@Test
 	fun partThatIsAbandonedWhileAnotherOneEndsIsAwaitedToo() = with { application, _ ->
 		val lease = application.registry.acquireAsync(application.request("1", Mode.EXCLUSIVE)).toCompletableFuture().soon()
-		val work = Call(listOf(lease), emptyList(), null)
+		val work = Call.detached(emptyList(), Enclosing.NONE).apply { begin(listOf(lease)) }
 		val abandoned = CompletableFuture<Unit>()
-		val first = work.begin { true }
-		val second = work.begin(abandoned::isDone)
+		val first = work.parts().add { true }
+		val second = work.parts().add(abandoned::isDone)
 		work.end(lease::closeAsync)
 		abandoned.complete(Unit)
 		first.end()
@@ -217,7 +218,7 @@ internal class CanceledWorkTests {
 	@Test
 	fun adviceInsideTheLockCleansUpIfACanceledFunctionIsNotStarted() = with { application, _ ->
 		val lease = application.registry.acquireAsync(application.request("1", Mode.EXCLUSIVE)).toCompletableFuture().soon()
-		val work = Call(listOf(lease), emptyList(), null)
+		val work = Call.detached(emptyList(), Enclosing.NONE).apply { begin(listOf(lease)) }
 		val events = CopyOnWriteArrayList<String>()
 		val function = mono(Dispatchers.Unconfined) { events += "function" }.doFinally { events += "cleanup" }
 		work.cancel()
@@ -229,7 +230,7 @@ internal class CanceledWorkTests {
 	@Test
 	fun adviceInsideTheLockHasTheReactorContextIfACanceledFunctionIsNotStarted() = with { application, _ ->
 		val lease = application.registry.acquireAsync(application.request("1", Mode.EXCLUSIVE)).toCompletableFuture().soon()
-		val work = Call(listOf(lease), emptyList(), null)
+		val work = Call.detached(emptyList(), Enclosing.NONE).apply { begin(listOf(lease)) }
 		val events = CopyOnWriteArrayList<String>()
 		val function = Mono.deferContextual { context ->
 			events += context.getOrEmpty<String>("tenant").orElse("no tenant")
@@ -244,10 +245,10 @@ internal class CanceledWorkTests {
 	@Test
 	fun timeoutOfAdviceInsideTheLockWaitsForAFunctionThatIsStarting() = with { application, _ ->
 		val lease = application.registry.acquireAsync(application.request("1", Mode.EXCLUSIVE)).toCompletableFuture().soon()
-		val work = Call(listOf(lease), emptyList(), null)
+		val work = Call.detached(emptyList(), Enclosing.NONE).apply { begin(listOf(lease)) }
 		gates.execute { guarded(Mono.fromCallable { gates.block("start") }, work).subscribe() }
 		val start = nextGate()
-		work.cutShort()
+		work.parts().cutShort()
 		work.end(lease::closeAsync)
 		assertHeldUntil(application) { gates.open(start) }
 	}
@@ -284,7 +285,7 @@ internal class CanceledWorkTests {
 		override val key = object : CoroutineContext.Key<PauseBeforeFirstLine> {}
 
 		override fun updateThreadContext(context: CoroutineContext) {
-			if (CoroutineLeases.workIn(context) != null && started.addIfAbsent(context.job) && started.indexOf(context.job) == skipped) {
+			if (CoroutineLeases.of(context).call() != null && started.addIfAbsent(context.job) && started.indexOf(context.job) == skipped) {
 				gates.block("start")
 			}
 		}

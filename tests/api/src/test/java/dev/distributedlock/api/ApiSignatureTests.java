@@ -51,8 +51,6 @@ class ApiSignatureTests {
 	void apiMatchesItsDescription() throws IOException {
 		String current = new ClassFileImporter().withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
 			.withImportOption((location) -> !location.contains("lock-testsupport"))
-			// An internal class of Kotlin is public in byte code.
-			.withImportOption((location) -> !location.contains("LeasesOfCoroutine"))
 			.importPackages(ROOT)
 			.stream()
 			// An API type also exposes the members that it inherits.

@@ -36,6 +36,9 @@ import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
+import dev.distributedlock.internal.call.Call;
+import dev.distributedlock.internal.call.CallTransaction;
+import dev.distributedlock.internal.call.Enclosing;
 import dev.distributedlock.internal.call.LockSequence;
 import dev.distributedlock.internal.hook.LockTracer;
 
@@ -175,7 +178,8 @@ final class MultiKeyHistory {
 		LockSequence sequence = this.batches
 				? new LockSequence(registry, requests).limitedBy(SETTINGS, node::clock).batchedBy(node.acquirer())
 				: new LockSequence(registry, requests).limitedBy(SETTINGS, node::clock);
-		CompletableFuture<? extends LockLeases> result = sequence.acquireForCall(Runnable::run);
+		CompletableFuture<? extends LockLeases> result = sequence
+			.acquireFor(Call.ofMethod(requests, Enclosing.NONE, CallTransaction.NONE), Runnable::run);
 		var ignored = result.whenComplete((leases, failure) -> {
 			if (leases != null) {
 				use(node, leases, next);
@@ -288,12 +292,12 @@ final class MultiKeyHistory {
 
 		@Override
 		public CompletionStage<LockLease> acquireAsync(LockRequest request) {
-			return this.acquirer.acquireAsync(request, null, LockTracer.NONE);
+			return this.acquirer.acquireAsync(request, null, Call.detached(request), LockTracer.NONE);
 		}
 
 		@Override
 		public CompletionStage<LockLease> acquireAsync(LockRequest request, Duration waitLimit) {
-			return this.acquirer.acquireAsync(request, waitLimit, LockTracer.NONE);
+			return this.acquirer.acquireAsync(request, waitLimit, Call.detached(request), LockTracer.NONE);
 		}
 
 	}

@@ -36,6 +36,7 @@ import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.call.Call;
 import dev.distributedlock.internal.concurrent.EventQueue;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.internal.hook.LockTracer;
@@ -243,7 +244,7 @@ class OverloadTests {
 	}
 
 	private CompletableFuture<LockLease> acquire(LockRequest request) {
-		return this.acquirer.acquireAsync(request, null, LockTracer.NONE).toCompletableFuture();
+		return this.acquirer.acquireAsync(request, null, Call.detached(request), LockTracer.NONE).toCompletableFuture();
 	}
 
 	private CompletableFuture<?> call(String name, Duration waitTime) {

@@ -34,6 +34,7 @@ import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
+import dev.distributedlock.internal.call.Call;
 import dev.distributedlock.internal.concurrent.EventQueue;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.internal.hook.LockTracer;
@@ -250,7 +251,7 @@ public final class SimulatedNode implements Timeline {
 
 	/** Acquires a lock for a caller that a test controls. */
 	public CompletableFuture<LockLease> acquire(LockRequest request) {
-		return this.acquirer.acquireAsync(request, null, LockTracer.NONE).toCompletableFuture();
+		return this.acquirer.acquireAsync(request, null, Call.detached(request), LockTracer.NONE).toCompletableFuture();
 	}
 
 	/** Converts a time of this clock to the clock of the cluster. */
@@ -372,7 +373,8 @@ public final class SimulatedNode implements Timeline {
 			SimulatedNode.this.callers++;
 			CompletionStage<LockLease> call;
 			try {
-				call = SimulatedNode.this.acquirer.acquireAsync(this.request, null, LockTracer.NONE);
+				call = SimulatedNode.this.acquirer.acquireAsync(this.request, null, Call.detached(this.request),
+						LockTracer.NONE);
 			}
 			catch (Faults.Planted ex) {
 				SimulatedNode.this.callers--;
@@ -433,7 +435,8 @@ public final class SimulatedNode implements Timeline {
 
 		private void nest(DefaultLockLease outer) {
 			try (LockContext.Scope scope = LockContext.attach(outer)) {
-				SimulatedNode.this.acquirer.acquireAsync(this.request, null, LockTracer.NONE)
+				SimulatedNode.this.acquirer
+					.acquireAsync(this.request, null, Call.detached(this.request), LockTracer.NONE)
 					.whenComplete((inner, failure) -> {
 						if (inner != null) {
 							after(this.hold / 2, () -> close((DefaultLockLease) inner));

@@ -24,12 +24,13 @@ import java.util.stream.IntStream;
 
 import dev.distributedlock.Deadlock;
 import dev.distributedlock.DeadlockDetection;
-import dev.distributedlock.LockContext;
 import dev.distributedlock.LockDeadlockException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.internal.call.CallContext;
+import dev.distributedlock.internal.call.Call;
+import dev.distributedlock.internal.call.DecoratedRegistry;
+import dev.distributedlock.internal.call.Enclosing;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
 import org.junit.jupiter.api.Tag;
@@ -117,10 +118,8 @@ public interface DeadlockContract extends StoreSubject {
 		// On a loaded machine, the last cycle may have to wait for all others.
 		Duration waitTime = awaitTimeout().multipliedBy(10);
 		LockRequest wanted = new LockRequest("cycle", next.key(), LockRequest.of("cycle").waitTime(waitTime).options());
-		CompletionStage<LockLease> wait;
-		try (LockContext.Scope scope = CallContext.holdWhileWaiting(List.of(held))) {
-			wait = instance.acquireAsync(wanted);
-		}
+		CompletionStage<LockLease> wait = DecoratedRegistry.acquireAsync(instance, wanted,
+				Call.detached(List.of(wanted), new Enclosing(List.of(held), null)));
 		return wait.thenCompose(LockLease::closeAsync)
 			.thenApply((closed) -> false)
 			.exceptionallyCompose((failure) -> (failure.getCause() instanceof LockDeadlockException)
