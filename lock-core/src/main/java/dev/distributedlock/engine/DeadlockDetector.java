@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -29,12 +30,14 @@ import java.util.stream.Stream;
 
 import dev.distributedlock.Deadlock;
 import dev.distributedlock.DeadlockDetection;
+import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.internal.call.Call;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreTraits;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,9 +50,10 @@ final class DeadlockDetector {
 
 	/*-
 	 * Only a new wait can close a cycle. So each caller that holds locks and has waited
-	 * for DELAY searches once: it follows the holders of the lock that it wants, then
-	 * the holders of the locks that they want, and so on. The last caller of a cycle
-	 * finds it, and no other does.
+	 * for DELAY searches once: it follows the callers that want its locks, then the
+	 * callers that want their locks, and so on. The last caller of a cycle finds it, and
+	 * no other does. The search runs on the thread that renews leases. In this direction it
+	 * usually ends at once, because a queue forms for few locks.
 	 *
 	 * A wait that has ended never resumes, and a lost lock is never regained. All waits
 	 * that a search finds therefore existed at the same time when it began.
@@ -78,8 +82,8 @@ final class DeadlockDetector {
 
 	private final EventDispatcher listeners;
 
-	/** The callers that hold locks and have waited for a long time. */
-	private final Set<Wait> waits = ConcurrentHashMap.newKeySet();
+	/** The callers that hold locks and have waited for a long time, by wanted key. */
+	private final Map<LockKey, Set<Wait>> waits = new ConcurrentHashMap<>();
 
 	private final DistributedDeadlockDetector distributed;
 
@@ -143,12 +147,18 @@ final class DeadlockDetector {
 	}
 
 	private void check(Wait wait) {
-		this.waits.add(wait);
-		wait.waiter.decided().thenRun(() -> this.waits.remove(wait));
-		List<CriticalSection> cycle = new ArrayList<>();
-		// Parallel calls under one lock may wait for that lock without deadlocking
-		// holders, so a cycle needs two different holders.
-		if (leadsTo(wait, wait, new HashSet<>(), cycle) && Set.copyOf(cycle).size() > 1) {
+		LockKey wanted = wait.waiter.key();
+		this.waits.compute(wanted, (key, known) -> {
+			Set<Wait> all = (known != null) ? known : ConcurrentHashMap.newKeySet();
+			all.add(wait);
+			return all;
+		});
+		wait.waiter.decided().thenRun(() -> this.waits.computeIfPresent(wanted, (key, all) -> {
+			all.remove(wait);
+			return all.isEmpty() ? null : all;
+		}));
+		List<CriticalSection> cycle = cycleOf(wait);
+		if (!cycle.isEmpty()) {
 			report(wait.waiter, cycle.stream().map((section) -> LockMessages.member(section, this.instance)).toList(),
 					cycle.stream()
 						.map((section) -> section.describe() + ", acquired " + LockMessages.acquiredBy(section) + " in "
@@ -157,20 +167,35 @@ final class DeadlockDetector {
 	}
 
 	/**
-	 * Returns whether one caller waits for another, and collects the locks along the
-	 * path.
+	 * Returns the locks of the deadlock that a wait closes, beginning with the one that
+	 * it wants, or none.
 	 */
-	private boolean leadsTo(Wait from, Wait goal, Set<Wait> seen, List<CriticalSection> way) {
-		for (Wait next : this.waits) {
-			for (CriticalSection section : next.held) {
-				if (next.waiter != from.waiter && next.waiter.isInLine() && section.excludes(from.waiter.request())
-						&& (next.waiter == goal.waiter || (seen.add(next) && leadsTo(next, goal, seen, way)))) {
-					way.add(0, section);
-					return true;
+	private List<CriticalSection> cycleOf(Wait last) {
+		Set<Wait> reached = new HashSet<>(Set.of(last));
+		Set<CriticalSection> followed = new HashSet<>();
+		Deque<Step> steps = new ArrayDeque<>();
+		for (Step step = new Step(last, null, null); step != null; step = steps.poll()) {
+			for (CriticalSection section : step.caller.held) {
+				if (step.blocker != null && last.isBlockedBy(section)) {
+					List<CriticalSection> cycle = step.wayFrom(section);
+					// Parallel calls under one lock may wait for that lock without
+					// deadlocking
+					// holders, so a cycle needs two different holders.
+					if (Set.copyOf(cycle).size() > 1) {
+						return cycle;
+					}
+				}
+				Set<Wait> wanting = this.waits.get(section.key());
+				if (wanting != null && followed.add(section)) {
+					for (Wait next : wanting) {
+						if (next.isBlockedBy(section) && reached.add(next)) {
+							steps.add(new Step(next, section, step));
+						}
+					}
 				}
 			}
 		}
-		return false;
+		return List.of();
 	}
 
 	private void report(Waiter last, List<Deadlock.Member> cycle, Stream<String> descriptions) {
@@ -199,7 +224,41 @@ final class DeadlockDetector {
 	}
 
 	/** A caller that waits for a lock while it holds others. */
-	private record Wait(Waiter waiter, List<CriticalSection> held) {
+	private static final class Wait {
+
+		private final Waiter waiter;
+
+		private final List<CriticalSection> held;
+
+		Wait(Waiter waiter, List<CriticalSection> held) {
+			this.waiter = waiter;
+			this.held = held;
+		}
+
+		boolean isBlockedBy(CriticalSection section) {
+			return section.excludes(this.waiter.request()) && this.waiter.isInLine();
+		}
+
+	}
+
+	/**
+	 * A caller that a search has reached.
+	 *
+	 * @param caller the caller
+	 * @param wanted the lock that it waits for, {@code null} where the search began
+	 * @param blocker the holder of that lock
+	 */
+	private record Step(Wait caller, @Nullable CriticalSection wanted, @Nullable Step blocker) {
+
+		/** Returns a lock of this caller, and the locks that lead to the start. */
+		List<CriticalSection> wayFrom(CriticalSection held) {
+			List<CriticalSection> way = new ArrayList<>(List.of(held));
+			for (Step step = this; step != null && step.wanted != null; step = step.blocker) {
+				way.add(step.wanted);
+			}
+			return way;
+		}
+
 	}
 
 }

@@ -20,7 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
+import dev.distributedlock.Deadlock;
 import dev.distributedlock.DeadlockDetection;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockDeadlockException;
@@ -293,6 +295,23 @@ class DeadlockDetectorTests {
 		report.join().close();
 		second.held.close();
 		mail.join().close();
+	}
+
+	@Test
+	void longCycleIsFoundOnceAndInOrder() {
+		DefaultLockRegistry instance = instance(DeadlockDetection.REPORT);
+		List<Call> calls = IntStream.range(0, 200).mapToObj((i) -> Call.holding(instance, "lock-" + i)).toList();
+		List<CompletableFuture<LockLease>> waits = IntStream.range(0, calls.size())
+			.mapToObj((i) -> calls.get(i).wants("lock-" + Math.floorMod(i - 1, calls.size())))
+			.toList();
+		this.registries.time.advance(Duration.ofSeconds(3));
+		assertThat(instance.deadlocks()).singleElement()
+			.satisfies((deadlock) -> assertThat(deadlock.cycle()).extracting(Deadlock.Member::name)
+				.hasSize(200)
+				.startsWith("lock-198", "lock-197")
+				.endsWith("lock-0", "lock-199"));
+		waits.forEach((wait) -> wait.cancel(true));
+		calls.forEach((call) -> call.held.close());
 	}
 
 	/** A call of an instance that holds a lock. */

@@ -17,11 +17,9 @@ package dev.distributedlock.internal.call;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -186,8 +184,8 @@ public final class Call {
 	 * Lists the leases that stay held until the wait of the call has ended.
 	 * @return the leases, which are accurate only during that wait
 	 */
-	public Set<LockLease> held() {
-		Set<LockLease> held = new LinkedHashSet<>((this.heldByThread != null) ? this.heldByThread.get() : List.of());
+	public List<LockLease> held() {
+		List<LockLease> held = new ArrayList<>((this.heldByThread != null) ? this.heldByThread.get() : List.of());
 		held.addAll(this.transaction.leases());
 		held.addAll(this.parent.leases());
 		held.addAll(List.copyOf(this.acquired));

@@ -110,7 +110,7 @@ public final class CoroutineLeases extends AbstractCoroutineContextElement
 	public static Enclosing of(CoroutineContext context) {
 		CoroutineLeases element = context.get(KEY);
 		Enclosing ofPublisher = REACTOR_IS_PRESENT ? Reactor.enclosing(context) : Enclosing.NONE;
-		if (element == null || element.call.forNested() == ofPublisher) {
+		if (element == null || element.call.forNested().equals(ofPublisher)) {
 			return ofPublisher;
 		}
 		Set<LockLease> all = new LinkedHashSet<>(ofPublisher.leases());
