@@ -26,6 +26,8 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The sections that are held for longer than their {@code warnAfter}. Logs one warning
  * for each of them, or for all of one name and thread. Thread-safe.
@@ -47,6 +49,11 @@ final class OverdueHolds {
 
 	private final List<CriticalSection> sections = new ArrayList<>();
 
+	/**
+	 * By lock name, {@code null} after a change. Each gauge of a scrape asks for them.
+	 */
+	private @Nullable Map<String, Long> counts = Map.of();
+
 	/** By lock name. A name moves to the end after its turn. */
 	private final Map<String, Queue<CriticalSection>> unreported = new LinkedHashMap<>();
 
@@ -57,19 +64,29 @@ final class OverdueHolds {
 
 	synchronized void add(CriticalSection section) {
 		this.sections.add(section);
+		this.counts = null;
+		var ignored = section.released.thenRun(this::recount);
 		this.unreported.computeIfAbsent(section.request().name(), (name) -> new ArrayDeque<>()).add(section);
+	}
+
+	private synchronized void recount() {
+		this.counts = null;
 	}
 
 	/** Returns the number of overdue holds for each lock name that has any. */
 	synchronized Map<String, Long> countByName(long now) {
-		return this.sections.stream()
-			.filter((section) -> section.isValid(now))
-			.collect(Collectors.groupingBy((section) -> section.request().name(), Collectors.counting()));
+		if (this.counts == null) {
+			this.counts = Map.copyOf(this.sections.stream()
+				.filter((section) -> section.isValid(now))
+				.collect(Collectors.groupingBy((section) -> section.request().name(), Collectors.counting())));
+		}
+		return this.counts;
 	}
 
 	/** Removes the holds that have ended, and logs the warnings that the limits allow. */
 	synchronized void runDueWork(long now, Queue<Runnable> effects) {
 		if (this.sections.removeIf((section) -> !section.isValid(now))) {
+			this.counts = null;
 			this.unreported.values().forEach((ofName) -> ofName.removeIf((section) -> !section.isValid(now)));
 			this.unreported.values().removeIf(Queue::isEmpty);
 		}

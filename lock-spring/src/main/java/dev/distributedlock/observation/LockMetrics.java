@@ -327,10 +327,13 @@ public final class LockMetrics
 	}
 
 	private long countOverdue(String name) {
-		return this.overdue.get()
-			.entrySet()
+		Map<String, Long> counts = this.overdue.get();
+		if (!name.equals(OVERFLOW_NAME)) {
+			return counts.getOrDefault(name, 0L);
+		}
+		return counts.entrySet()
 			.stream()
-			.filter((count) -> name.equals(this.series.containsKey(count.getKey()) ? count.getKey() : OVERFLOW_NAME))
+			.filter((count) -> count.getKey().equals(name) || !this.series.containsKey(count.getKey()))
 			.mapToLong(Map.Entry::getValue)
 			.sum();
 	}
