@@ -17,14 +17,13 @@ package dev.distributedlock.interceptor.call;
 
 import java.lang.reflect.Method;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.interceptor.DeclarationSite;
+import dev.distributedlock.interceptor.declaration.DeclaredLock;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import dev.distributedlock.job.Job;
@@ -119,17 +118,8 @@ public final class JobCalls implements BeanPostProcessor {
 	}
 
 	private static Job register(JobLocks jobs, LockedMethodSource operations, LockedMethod job) {
-		return jobs.register(site(job), job.locks().get(0).request(), () -> sharesName(operations, job));
-	}
-
-	private static boolean sharesName(LockedMethodSource operations, LockedMethod job) {
-		String name = job.locks().get(0).definition().name();
-		Set<DeclarationSite> jobs = new HashSet<>();
-		operations.forEachClass((type, locked) -> locked.values()
-			.stream()
-			.filter((other) -> other.job() && other.locks().get(0).definition().name().equals(name))
-			.forEach((other) -> jobs.add(site(other))));
-		return jobs.size() > 1;
+		DeclaredLock lock = job.locks().get(0);
+		return jobs.register(site(job), lock.request(), () -> operations.isSharedByJobs(lock.definition().name()));
 	}
 
 	private static DeclarationSite site(LockedMethod operation) {

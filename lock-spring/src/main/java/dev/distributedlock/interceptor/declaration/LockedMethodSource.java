@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -33,6 +34,7 @@ import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.definition.LockDefinition;
 import dev.distributedlock.definition.LockDefinitions;
 import dev.distributedlock.interceptor.CalledMethod;
+import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.InvalidLockDeclarationException;
 import dev.distributedlock.interceptor.KotlinFunctions;
 import org.aopalliance.intercept.MethodInvocation;
@@ -56,6 +58,8 @@ public final class LockedMethodSource implements LockDefinitions {
 	private final LockAnnotations annotations = new LockAnnotations();
 
 	private final Map<Class<?>, Map<Method, LockedMethod>> byClass = new ConcurrentHashMap<>();
+
+	private final Map<String, Set<DeclarationSite>> jobsByName = new ConcurrentHashMap<>();
 
 	private final Map<MethodClassKey, Optional<LockedMethod>> byCall = new ConcurrentHashMap<>();
 
@@ -97,6 +101,15 @@ public final class LockedMethodSource implements LockDefinitions {
 			.collect(Collectors.toMap(DeclaredLock::definition, (lock) -> lock, (one, same) -> one))
 			.values()
 			.stream();
+	}
+
+	/**
+	 * Returns whether several jobs of the inspected classes have one lock name.
+	 * @param name the name
+	 * @return {@code true} if at least two have it
+	 */
+	public boolean isSharedByJobs(String name) {
+		return this.jobsByName.getOrDefault(name, Set.of()).size() > 1;
 	}
 
 	/**
@@ -181,10 +194,16 @@ public final class LockedMethodSource implements LockDefinitions {
 		}
 		known = Map.copyOf(valid);
 		if (found.isEmpty()) {
+			known.values().stream().filter(LockedMethod::job).forEach((job) -> addJob(job.locks().get(0)));
 			this.byClass.put(type, known);
 		}
 		found.forEach(mistakes);
 		return known;
+	}
+
+	private void addJob(DeclaredLock lock) {
+		this.jobsByName.computeIfAbsent(lock.definition().name(), (name) -> ConcurrentHashMap.newKeySet())
+			.add(lock.declaration());
 	}
 
 	private Optional<LockedMethod> parse(Method called, Class<?> type) {
