@@ -42,6 +42,7 @@ import dev.distributedlock.internal.Internal;
 import dev.distributedlock.internal.UniqueIds;
 import dev.distributedlock.internal.call.Call;
 import dev.distributedlock.internal.call.DecoratedRegistry;
+import dev.distributedlock.internal.call.KeyLimit;
 import dev.distributedlock.internal.call.LockSequence;
 import dev.distributedlock.internal.call.LockSource;
 import dev.distributedlock.internal.concurrent.EventQueue;
@@ -195,6 +196,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 	@Override
 	@Internal
 	public LockSequence sequence(List<LockRequest> requests) {
+		KeyLimit.check(requests, this.settings);
 		boolean oneSpan = this.tracer != LockTracer.NONE && requests.size() > 1;
 		return new LockSequence(new Source(oneSpan), requests).limitedBy(this.settings, this.clock)
 			.batchedBy(this.acquirer)

@@ -115,6 +115,7 @@ public final class DecoratedRegistry implements LockSource {
 		// limits.
 		FORWARDED.set(new Arguments(arrived.call, null, null));
 		if (arrived.sequence != null && !arrived.sequence.hasLimits()) {
+			KeyLimit.check(arrived.sequence.requests(), settings);
 			arrived.sequence.limitedBy(settings, clock);
 		}
 		return arrived;

@@ -29,12 +29,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 
 import dev.distributedlock.DistributedLockException;
-import dev.distributedlock.InvalidLockKeyException;
 import dev.distributedlock.LockBusyException;
-import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLeases;
 import dev.distributedlock.LockOptions;
@@ -63,9 +60,6 @@ import org.jspecify.annotations.Nullable;
  * slow store could otherwise keep the first ones held for minutes.
  */
 public final class LockSequence {
-
-	private static final Comparator<LockKey> BYTES = (one, other) -> Arrays
-		.compareUnsigned(one.value().getBytes(StandardCharsets.UTF_8), other.value().getBytes(StandardCharsets.UTF_8));
 
 	/**
 	 * How long uncontended locks are still acquired after the longest wait time has
@@ -117,18 +111,12 @@ public final class LockSequence {
 	}
 
 	/**
-	 * Applies the limits of a registry, and starts the wait times.
-	 * @param settings supplies the wait times and the maximum number of locks
+	 * Starts the wait times of a registry.
+	 * @param settings supplies the wait times
 	 * @param clock measures the wait times
 	 * @return this
-	 * @throws InvalidLockKeyException if there are more locks than one call may acquire
 	 */
 	public LockSequence limitedBy(LockSettings settings, LongSupplier clock) {
-		if (this.requests.size() > 1) {
-			this.requests.stream()
-				.collect(Collectors.groupingBy(LockRequest::name))
-				.forEach((name, group) -> requireFew(name, group.size(), options(settings, group.get(0)).maxKeys()));
-		}
 		this.settings = settings;
 		this.longest = this.requests.stream()
 			.map(this::waitTime)
@@ -152,14 +140,6 @@ public final class LockSequence {
 	public LockSequence batchedBy(LockBatches.Factory batches) {
 		this.batches = batches;
 		return this;
-	}
-
-	private static void requireFew(String name, int keys, @Nullable Integer max) {
-		if (max != null && max != 0 && keys > max) {
-			throw new InvalidLockKeyException("One call requests " + keys + " locks named '" + name + "', but at most "
-					+ max + " are allowed; none was acquired. Next step: split the work, or set "
-					+ "distributed-lock.locks." + name + ".max-keys");
-		}
 	}
 
 	private static LockOptions options(LockSettings settings, LockRequest request) {
@@ -193,8 +173,9 @@ public final class LockSequence {
 			// The caller may change its list while the locks are acquired.
 			return List.copyOf(requests);
 		}
-		Map<LockKey, LockRequest> sorted = new TreeMap<>(BYTES);
-		requests.forEach((request) -> sorted.merge(request.key(), request, LockSequence::stronger));
+		Map<byte[], LockRequest> sorted = new TreeMap<>(Arrays::compareUnsigned);
+		requests.forEach((request) -> sorted.merge(request.key().value().getBytes(StandardCharsets.UTF_8), request,
+				LockSequence::stronger));
 		return List.copyOf(sorted.values());
 	}
 

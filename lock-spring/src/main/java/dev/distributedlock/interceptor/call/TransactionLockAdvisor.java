@@ -41,6 +41,7 @@ import dev.distributedlock.interceptor.declaration.DeclaredLock;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import dev.distributedlock.internal.NestedFailure;
+import dev.distributedlock.internal.call.KeyLimit;
 import dev.distributedlock.internal.call.LockLosses;
 import dev.distributedlock.internal.hook.LockTracer;
 import dev.distributedlock.internal.hook.LockTransactions;
@@ -107,16 +108,17 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 			Supplier<RequestThreads.Lookup> servers, Supplier<LockTracer> tracer,
 			Supplier<TransactionLockMeters> meters, LockKeyDisplay keys, LongSupplier nanos) {
 		this.operations = operations;
-		this.locking = locking;
+		this.locking = SingletonSupplier.of(locking);
 		this.rows = SingletonSupplier.of(rows);
 		this.transactions = SingletonSupplier.of(transactions);
-		this.settings = settings;
+		this.settings = SingletonSupplier.of(settings);
 		this.line = new TransactionLine(SingletonSupplier.of(servers));
 		this.tracer = SingletonSupplier.of(tracer);
 		this.reporter = new TransactionLockReporter(SingletonSupplier.of(meters), keys);
 		this.keys = keys;
 		this.nanos = nanos;
 		setOrder(Ordered.LOWEST_PRECEDENCE);
+		setClassFilter((type) -> !operations.of(type).isEmpty());
 		setAdvice((MethodInterceptor) this::invoke);
 	}
 
@@ -186,6 +188,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 			.filter((lock) -> row == null || !this.rows.get().replaces(lock))
 			.flatMap((lock) -> lock.requestsFor(invocation).stream())
 			.toList();
+		KeyLimit.check(locks, this.settings.get());
 		List<LockRequest> all = new ArrayList<>(locks);
 		if (row != null && !all.contains(row.request())) {
 			// The first annotation gives the call its name and its limit of waiters.

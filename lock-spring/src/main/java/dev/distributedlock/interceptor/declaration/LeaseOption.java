@@ -47,8 +47,7 @@ record LeaseOption(String name, Predicate<DistributedLock> declared, BiPredicate
 			new LeaseOption("renew", (lock) -> false, isSet(LockOptions::renew)),
 			new LeaseOption("maxHold", (lock) -> !lock.maxHold().isEmpty(), isSet(LockOptions::maxHold)),
 			new LeaseOption("warnAfter", (lock) -> !lock.warnAfter().isEmpty(), isSet(LockOptions::warnAfter)),
-			new LeaseOption("holdAtLeast", (lock) -> !lock.holdAtLeast().isEmpty(), isSet(LockOptions::holdAtLeast)),
-			new LeaseOption("maxKeys", (lock) -> false, isSet(LockOptions::maxKeys)));
+			new LeaseOption("holdAtLeast", (lock) -> !lock.holdAtLeast().isEmpty(), isSet(LockOptions::holdAtLeast)));
 
 	/** Returns the attributes that an annotation sets. */
 	static List<String> attributes(DistributedLock lock) {

@@ -22,7 +22,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
+import dev.distributedlock.InvalidLockKeyException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockInterruptedException;
 import dev.distributedlock.LockKey;
@@ -59,6 +61,20 @@ class TransactionScopedCallTests {
 	void methodRunsAfterTheDatabaseHasGrantedItsKeyWithinTheWaitTime() {
 		this.runner.run((context) -> assertThat(context.getBean(Orders.class).pay(7, () -> List.copyOf(this.asked)))
 			.contains(List.of(LockKey.of("orders", 7), 1L)));
+	}
+
+	@Test
+	void callWithTooManyKeysNeverReachesTheDatabase() {
+		List<Long> many = LongStream.range(0, 101).boxed().toList();
+		this.runner.run((context) -> {
+			Orders orders = context.getBean(Orders.class);
+			assertThatExceptionOfType(InvalidLockKeyException.class).isThrownBy(() -> orders.payAll(many))
+				.withMessageContaining("distributed-lock.locks.batches.max-keys");
+			assertThat(this.asked).isEmpty();
+			assertThat(orders.payAll(many.stream().map((id) -> id % 100).toList())).isEqualTo(101);
+		});
+		this.runner.withPropertyValues("distributed-lock.locks.batches.max-keys=101")
+			.run((context) -> assertThat(context.getBean(Orders.class).payAll(many)).isEqualTo(101));
 	}
 
 	@Test
@@ -105,6 +121,11 @@ class TransactionScopedCallTests {
 	}
 
 	static class Orders {
+
+		@DistributedLock(name = "batches", key = "#ids", inTransaction = true)
+		public int payAll(List<Long> ids) {
+			return ids.size();
+		}
 
 		@DistributedLock(name = "orders", key = "#id", inTransaction = true, waitTime = "119s", maxWaiting = 1,
 				whenBusy = WhenBusy.SKIP)
