@@ -114,7 +114,10 @@ nav:
       - Stores:
           - reference/stores/README.md
           - reference/stores/redis.md
+          - reference/stores/redis-connections.md
+          - reference/stores/redis-recovery.md
           - reference/stores/jdbc.md
+          - reference/stores/jdbc-connections.md
           - reference/stores/mongodb.md
           - reference/stores/kubernetes.md
           - reference/stores/zookeeper.md

@@ -185,7 +185,7 @@ final class RecoveryLimits {
 		return Collections.disjoint(this.known, this.awaited) ? Limit.UNKNOWN_INSTANCE : null;
 	}
 
-	/** The limits in docs/reference/stores/redis.md. */
+	/** The limits in docs/reference/stores/redis-recovery.md. */
 	enum Limit {
 
 		/** "The window before a recovery". */
