@@ -61,6 +61,32 @@
  * SQL Server and Oracle have not been run. The database user needs select, insert, update
  * and delete on the table. Scripts that create it are in this package:
  * {@code schema-<database>.sql}.
+ * <p>
+ * <b>Classes.</b> Start reading at {@code JdbcLockStore}, then at {@code GroupCommit},
+ * which runs waiting commands together, and at {@code LockRows}, which runs those of one
+ * lock.
+ * <ul>
+ * <li>Assembly: {@code JdbcLockStore}, {@code JdbcLockStoreOptions}.
+ * <li>Commands: {@code LockCommand}, {@code CommandQueues}, {@code GroupCommit},
+ * {@code LockRows}, {@code BatchRows}.
+ * <li>The row of a lock: {@code LockRow}, {@code RowDecision}, {@code RowCodec},
+ * {@code NameCodec}.
+ * <li>Conflicts between instances: {@code RowTurns}, {@code RowReservation}.
+ * <li>Statements: {@code LockTable}, {@code LockStatements}, {@code BatchStatements},
+ * {@code JdbcDialect}, {@code NamedSql}, {@code SqlLayout}, {@code SqlProblem}.
+ * <li>PostgreSQL: {@code PostgresBatch}, {@code PostgresQueue}, {@code PostgresPooler},
+ * {@code PostgresReplica}.
+ * <li>MySQL and MariaDB: {@code MySqlBatch}, {@code MySqlQueue}.
+ * <li>Workers: {@code ConnectionWorkers}, {@code CallQueue}, {@code SqlCall},
+ * {@code SqlWork}, {@code Urgency}.
+ * <li>Connections: {@code Session}, {@code SessionSource}, {@code ConnectionOpener},
+ * {@code ConnectionValidator}, {@code ChangingSettings}, {@code IdleSleep}.
+ * <li>Notifying waiters: {@code Subscribers}, {@code PostgresChannel},
+ * {@code GrantMessage}, {@code GrantPoll}.
+ * <li>Creating, checking and purging the table: {@code SchemaScript},
+ * {@code LockTableCheck}, {@code LocationProbe}, {@code Housekeeping}.
+ * <li>Transaction-scoped locks: {@code TransactionLocks}, {@code ServerChecks}.
+ * </ul>
  */
 @NullMarked
 package dev.distributedlock.store.jdbc;

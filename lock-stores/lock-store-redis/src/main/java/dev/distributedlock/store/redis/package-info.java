@@ -84,6 +84,37 @@
  * locks needs {@code +scan}. Sentinel and clusters also need their topology commands; see
  * the <a href=
  * "https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/reference/stores/redis.md#server">reference</a>.
+ * <p>
+ * <b>Classes.</b> Start reading at {@code RedisLockStore}, which turns each command into
+ * a {@code LockScript}, and at {@code Recovery}.
+ * <ul>
+ * <li>Assembly: {@code RedissonLockStore}, {@code LettuceLockStore},
+ * {@code ManagedStore}, {@code RecoveryOptions}.
+ * <li>Commands and their scripts: {@code RedisLockStore}, {@code LockScript},
+ * {@code ScriptCall}, {@code RedisKeys}, {@code LockListing}.
+ * <li>Several locks in one script: {@code BatchedScripts}, {@code Renewals},
+ * {@code Colocation}, {@code WaitingCall}.
+ * <li>Waiters: {@code GrantListeners}, {@code QueuePositions}.
+ * <li>Recovery and its reports: {@code Recovery}, {@code RecoveryMode},
+ * {@code RecoveryCommands}, {@code RecoveryReport}, {@code RecoveryOutcome}.
+ * <li>The state of this instance in a roster: {@code Membership},
+ * {@code MembershipState}, {@code GatedCall}, {@code PostponedCalls}.
+ * <li>Heartbeats: {@code HeartbeatTimer}, {@code HeartbeatSchedule},
+ * {@code HeartbeatRounds}, {@code HeartbeatReply}, {@code Pulse}.
+ * <li>What a new master is sent: {@code Claims}, {@code Reclaim}, {@code RecentReleases}.
+ * <li>The server, with either client: {@code RedisTransport},
+ * {@code RestartableTransport}, {@code CopyingTransport}, {@code RedisErrors},
+ * {@code ServerInfo}.
+ * <li>Lettuce: {@code LettuceTransport}, {@code LettuceLazyConnection},
+ * {@code LettuceSentinelWatch}, {@code LettuceFailure}.
+ * <li>Redisson: {@code RedissonTransport}, {@code RedissonLazyConnector},
+ * {@code RedissonGrantChannel}, {@code RedissonInFlightLimit},
+ * {@code RedissonReplicatedScripts}, {@code RedissonDemotedMaster},
+ * {@code RedissonFailure}.
+ * <li>Redisson's versions and name mappers: {@code RedissonApi}, {@code RedissonVersion},
+ * {@code RedissonNameMapper}, {@code RedissonNameMapping},
+ * {@code RedissonFrozenNameMapper}.
+ * </ul>
  */
 @NullMarked
 package dev.distributedlock.store.redis;
