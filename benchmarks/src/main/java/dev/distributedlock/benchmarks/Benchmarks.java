@@ -19,6 +19,8 @@ import java.util.List;
 
 import dev.distributedlock.benchmarks.harness.ProxyProcess;
 import dev.distributedlock.benchmarks.harness.Report;
+import dev.distributedlock.benchmarks.interfaces.InterfacesBenchmark;
+import dev.distributedlock.benchmarks.interfaces.SideProcess;
 import dev.distributedlock.benchmarks.rival.Rivals;
 import dev.distributedlock.benchmarks.scenario.AdviceReport;
 import dev.distributedlock.benchmarks.scenario.BehaviorTable;
@@ -45,6 +47,9 @@ public final class Benchmarks {
 	/** The argument of a child process that measures one store for {@code scale}. */
 	public static final String STORE = "store";
 
+	/** The argument of a child process that runs one side of {@code interfaces}. */
+	public static final String SIDE = "side";
+
 	private Benchmarks() {
 	}
 
@@ -57,6 +62,7 @@ public final class Benchmarks {
 		Thread.currentThread().setUncaughtExceptionHandler((thread, ex) -> fail(args, ex));
 		Report report = new Report(System.out);
 		switch ((args.length > 0) ? args[0] : "") {
+			case "interfaces" -> new InterfacesBenchmark(report).run();
 			case "summary" -> new SummaryBenchmark(report).run();
 			case "parallel" -> new ParallelBenchmark(report).run();
 			case "renewal" -> new RenewalBenchmark(report).run();
@@ -67,10 +73,11 @@ public final class Benchmarks {
 			case "failover" -> new FailoverTable(report).run();
 			case PROXY -> ProxyProcess.run(args[1], args[2], args[3]);
 			case STORE -> ScaleProcess.run(args[1], args[2]);
+			case SIDE -> SideProcess.run(List.of(args).subList(1, args.length));
 			case HOLDER -> HolderProcess.run(args[1], args[2], args[3], args[4]);
 			default -> {
 				System.err.println("Usage: java [-Drivals=ours,RLock] [-Drtt=600us] [-Dredis.url=redis://host:port] "
-						+ "-jar benchmarks.jar scale|sizing|summary|behavior|failover|parallel|renewal|advice");
+						+ "-jar benchmarks.jar interfaces|scale|sizing|summary|behavior|failover|parallel|renewal|advice");
 				System.err.println("Rivals: " + Rivals.NAMES);
 				System.exit(2);
 			}
@@ -81,7 +88,7 @@ public final class Benchmarks {
 	// keep it alive.
 	private static void fail(String[] args, Throwable ex) {
 		ex.printStackTrace();
-		if (List.of(PROXY, HOLDER, STORE).contains(args[0])) {
+		if (List.of(PROXY, HOLDER, STORE, SIDE).contains(args[0])) {
 			// The parent is waiting for a response, so there is no time for an orderly
 			// shutdown.
 			Runtime.getRuntime().halt(1);

@@ -22,6 +22,7 @@ import java.util.concurrent.locks.Lock;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.benchmarks.harness.AutoConfigurationFilter;
 import dev.distributedlock.benchmarks.harness.Rival;
 import dev.distributedlock.benchmarks.harness.Settings;
 import dev.distributedlock.support.LockAdapter;
@@ -40,6 +41,14 @@ import org.springframework.util.ReflectionUtils;
  * that users get.
  */
 public final class OurApplication implements AutoCloseable {
+
+	/**
+	 * Actuator and {@code @Idempotent} are on the class path only for {@code interfaces}.
+	 */
+	private static final String EXCLUSIONS = AutoConfigurationFilter.excluding("org.springframework.boot.actuate",
+			"org.springframework.boot.health", "org.springframework.boot.micrometer",
+			"dev.distributedlock.autoconfigure.actuate", "dev.distributedlock.autoconfigure.health",
+			"dev.distributedlock.idempotency");
 
 	private final ConfigurableApplicationContext context;
 
@@ -77,7 +86,7 @@ public final class OurApplication implements AutoCloseable {
 
 	private OurApplication(SpringApplicationBuilder builder, Map<String, Object> properties) {
 		this.context = builder.web(WebApplicationType.NONE)
-			.properties("spring.main.banner-mode=off")
+			.properties("spring.main.banner-mode=off", EXCLUSIONS)
 			.properties(Settings.ofOurs())
 			.properties(properties)
 			.run();

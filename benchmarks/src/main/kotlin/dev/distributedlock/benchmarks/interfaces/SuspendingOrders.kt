@@ -1,0 +1,36 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.benchmarks.interfaces
+
+import dev.distributedlock.annotation.DistributedLock
+import kotlinx.coroutines.flow.Flow
+import kotlinx.coroutines.flow.flow
+
+/** The annotated Kotlin functions of an application that uses this library. */
+open class SuspendingOrders(private val work: Runnable) {
+
+	@DistributedLock(name = "suspending", key = "#key")
+	open suspend fun call(key: Any): Any {
+		work.run()
+		return key
+	}
+
+	@DistributedLock(name = "flows", key = "#key")
+	open fun elements(key: Any, count: Int): Flow<Int> = flow {
+		work.run()
+		repeat(count) { emit(it) }
+	}
+}
