@@ -17,6 +17,7 @@ package dev.distributedlock.benchmarks.interfaces;
 
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -25,8 +26,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /**
- * The threads that make the calls. They outlive the turns, because the JDK does not
- * report the processor time of a thread that has ended.
+ * The threads that make the calls. They outlive the turns, so that their creation is not
+ * measured.
  */
 final class Callers {
 
@@ -46,7 +47,7 @@ final class Callers {
 	}
 
 	/** Shares calls with consecutive numbers among the threads, and measures them. */
-	Cost turn(Call call, long first, int calls) throws Exception {
+	Cost turn(Call call, long first, int calls) throws ExecutionException, InterruptedException {
 		AtomicLong next = new AtomicLong(first);
 		List<Callable<Boolean>> tasks = IntStream.range(0, this.threads).<Callable<Boolean>>mapToObj((thread) -> () -> {
 			for (long number = next.getAndIncrement(); number < first + calls; number = next.getAndIncrement()) {

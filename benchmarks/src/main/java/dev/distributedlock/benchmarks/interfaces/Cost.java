@@ -28,7 +28,7 @@ import java.util.stream.LongStream;
  * the garbage collector
  * @param elapsedNanos the elapsed time
  * @param bytes the allocation of all Java threads
- * @param endedThreads the threads that ended meanwhile, which only count for the process
+ * @param endedThreads the threads that ended meanwhile
  */
 record Cost(long calls, long cpuNanos, long processNanos, long elapsedNanos, long bytes, long endedThreads) {
 

@@ -18,13 +18,15 @@ package dev.distributedlock.benchmarks.interfaces;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
 
 /**
  * Measures what all threads of this process consume from its creation. The thread that
- * measures is left out, because it only waits for the callers.
+ * measures is left out, because it only waits for the callers. Only one meter can be in
+ * use at a time.
  */
 final class CostMeter {
 
@@ -33,16 +35,29 @@ final class CostMeter {
 	private static final OperatingSystemMXBean SYSTEM = ManagementFactory
 		.getPlatformMXBean(OperatingSystemMXBean.class);
 
-	private final long startedThreads = THREADS.getTotalStartedThreadCount();
+	/** The final usage of threads that have ended, by their IDs. */
+	private static final Map<Long, Usage> ENDED = new ConcurrentHashMap<>();
 
-	private final Map<Long, Usage> before = readThreads();
+	private final Map<Long, Usage> before;
 
-	private final long processNanos = SYSTEM.getProcessCpuTime();
+	private final long processNanos;
+
+	CostMeter() {
+		this.before = readLiveThreads();
+		ENDED.keySet().retainAll(this.before.keySet());
+		this.processNanos = SYSTEM.getProcessCpuTime();
+	}
+
+	/** Keeps the usage of the current thread; called by the {@link ThreadExitAgent}. */
+	static void recordEndOfThread() {
+		ENDED.put(currentId(), new Usage(THREADS.getCurrentThreadCpuTime(), THREADS.getCurrentThreadAllocatedBytes()));
+	}
 
 	Cost read(int calls, long elapsedNanos) {
 		long process = SYSTEM.getProcessCpuTime() - this.processNanos;
-		long started = THREADS.getTotalStartedThreadCount() - this.startedThreads;
-		Map<Long, Usage> after = readThreads();
+		// In this order, a thread that ends meanwhile is in at least one of the maps.
+		Map<Long, Usage> after = readLiveThreads();
+		after.putAll(ENDED);
 		long nanos = 0;
 		long bytes = 0;
 		for (Map.Entry<Long, Usage> thread : after.entrySet()) {
@@ -50,11 +65,10 @@ final class CostMeter {
 			nanos += thread.getValue().nanos() - earlier.nanos();
 			bytes += thread.getValue().bytes() - earlier.bytes();
 		}
-		long ended = Math.max(0, this.before.size() + started - after.size());
-		return new Cost(calls, nanos, process, elapsedNanos, bytes, ended);
+		return new Cost(calls, nanos, process, elapsedNanos, bytes, ENDED.size());
 	}
 
-	private static Map<Long, Usage> readThreads() {
+	private static Map<Long, Usage> readLiveThreads() {
 		long[] ids = THREADS.getAllThreadIds();
 		long[] nanos = THREADS.getThreadCpuTime(ids);
 		long[] bytes = THREADS.getThreadAllocatedBytes(ids);
@@ -64,11 +78,14 @@ final class CostMeter {
 				threads.put(ids[i], new Usage(nanos[i], bytes[i]));
 			}
 		}
-		// Thread.threadId() requires Java 19.
-		@SuppressWarnings("deprecation")
-		long self = Thread.currentThread().getId();
-		threads.remove(self);
+		threads.remove(currentId());
 		return threads;
+	}
+
+	// Thread.threadId() requires Java 19.
+	@SuppressWarnings("deprecation")
+	private static long currentId() {
+		return Thread.currentThread().getId();
 	}
 
 	private record Usage(long nanos, long bytes) {

@@ -60,6 +60,8 @@ final class Servers implements AutoCloseable {
 			.addScript(new ClassPathResource("dev/distributedlock/" + name + "/schema-postgresql.sql")));
 		scripts.execute(source);
 		JdbcTemplate jdbc = new JdbcTemplate(source);
+		// As the library recommends at startup.
+		jdbc.execute("alter role current_user set idle_in_transaction_session_timeout = '5min'");
 		jdbc.execute("create table account (id bigint primary key, cents bigint not null)");
 		jdbc.update("insert into account select generate_series(0, ?), 0", Work.ACCOUNTS - 1);
 		jdbc.execute("create table payment (id varchar(200) primary key, request text not null, result text)");

@@ -16,6 +16,7 @@
 package dev.distributedlock.benchmarks.interfaces;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,6 +30,8 @@ import dev.distributedlock.benchmarks.harness.Settings;
  * Two JVMs, one for each side, of which only one makes calls at a time.
  */
 final class SidePair implements AutoCloseable {
+
+	private static final String AGENT = ThreadExitAgent.createOption();
 
 	private final ChildProcess ours;
 
@@ -58,8 +61,10 @@ final class SidePair implements AutoCloseable {
 	}
 
 	private static ChildProcess start(Side side, String store, int threads, Addresses addresses) {
-		return new ChildProcess(Settings.words("jvm", ""), Benchmarks.SIDE, side.name(), store,
-				Integer.toString(threads), addresses.redis(), addresses.database(), addresses.user());
+		List<String> options = new ArrayList<>(Settings.words("jvm", ""));
+		options.add(AGENT);
+		return new ChildProcess(options, Benchmarks.SIDE, side.name(), store, Integer.toString(threads),
+				addresses.redis(), addresses.database(), addresses.user());
 	}
 
 	/** Selects the row for the following calls. */
