@@ -16,6 +16,7 @@
 package dev.distributedlock.store.record;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -70,8 +71,31 @@ final class RecordCommand<T> {
 		return this.response;
 	}
 
+	/**
+	 * Decides the command. Its owner counts a lease from the call, so the time that the
+	 * command has waited is deducted. Other instances would otherwise open their
+	 * {@link RenewalWindows} when the owner has already given up the lock.
+	 */
 	void decide(LockRecord lock, RecordTime time) {
+		long waited = time.now() - this.arrivedAt;
+		if (this.fixed || waited <= this.lease / 100) {
+			this.result = this.decision.apply(lock, time);
+			return;
+		}
+		// The owner may rely on a longer lease from an earlier command.
+		long before = remainingLease(lock, time.now());
+		long rest = this.lease - Math.min(waited, this.lease / 2);
 		this.result = this.decision.apply(lock, time);
+		lock.shorten(this.owner, Duration.of(Math.max(before, rest), ChronoUnit.MICROS), time);
+	}
+
+	private long remainingLease(LockRecord lock, long now) {
+		return lock.holders()
+			.stream()
+			.filter((holder) -> holder.owner().equals(this.owner))
+			.mapToLong((holder) -> holder.until() - now)
+			.findAny()
+			.orElse(0);
 	}
 
 	/** Completes the command with the last decision. */

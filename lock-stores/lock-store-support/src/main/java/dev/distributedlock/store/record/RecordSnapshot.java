@@ -16,7 +16,6 @@
 package dev.distributedlock.store.record;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -76,9 +75,6 @@ final class RecordSnapshot {
 
 	/** How long a lease that ended long ago is observed before its record is removed. */
 	private static final long MIN_OBSERVATION = TimeUnit.MINUTES.toMicros(10);
-
-	/** An older stamp could be mistaken for clock skew. */
-	private static final long MAX_DELAY = TimeUnit.SECONDS.toMicros(10);
 
 	/** The stamp suffix for a lease that only serves a minimum hold time. */
 	private static final String UNUSED = "/unused";
@@ -248,10 +244,12 @@ final class RecordSnapshot {
 			Stamp stamp = stamp(holder.owner());
 			long lease = holder.until() - stamp.at();
 			long observed = now - stamp.seenAt();
+			boolean group = holder.count() > 1;
 			// Instances agree on a window if they have seen the stamp at once, or else if
 			// their wall clocks agree.
 			if (!holder.address().equals(ownAddress) && stamp.expectsRenewal()
-					&& (windows.contain(observed, lease) || windows.contain(observed + stamp.age(), lease))) {
+					&& (windows.contain(observed, lease, group)
+							|| windows.contain(observed + stamp.age(), lease, group))) {
 				return true;
 			}
 		}
@@ -381,8 +379,7 @@ final class RecordSnapshot {
 	 */
 	String write(LockRecord lock, boolean openRoom, Map<String, RecordCommand<?>> confirmed, Predicate<String> fixed,
 			Now now, ClockSkewDetector skewDetector) {
-		Stamp fresh = new Stamp(skewDetector.stamp(now.wall() - delay(confirmed.values(), now)), now.micros(),
-				now.micros(), 0, 0);
+		Stamp fresh = new Stamp(skewDetector.stamp(now.wall()), now.micros(), now.micros(), 0, 0);
 		Set<Record> unchanged = new HashSet<>(this.holders);
 		// New stamps for silent waiters are only valid for as long as the lock is quiet.
 		unchanged.addAll(isQuiet(now.micros()) ? this.waiters : waiters(now.micros()));
@@ -410,20 +407,6 @@ final class RecordSnapshot {
 					waiter.lease()) + count(waiter.count()));
 		}
 		return text.toString();
-	}
-
-	/**
-	 * Returns how long conflicts have delayed the attempts that a write grants. Their
-	 * holders count that time toward their leases, so their renewals are due earlier.
-	 */
-	private static long delay(Collection<RecordCommand<?>> confirmed, Now now) {
-		long delay = 0;
-		for (RecordCommand<?> command : confirmed) {
-			if (command.kind == Kind.ATTEMPT || command.kind == Kind.URGENT) {
-				delay = Math.max(delay, now.micros() - command.arrivedAt);
-			}
-		}
-		return Math.min(delay, MAX_DELAY);
 	}
 
 	private Stamp stamp(String owner) {

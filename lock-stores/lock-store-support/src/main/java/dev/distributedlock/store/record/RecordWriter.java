@@ -370,7 +370,7 @@ final class RecordWriter {
 		 */
 		private long patience(RecordCommand<?> command) {
 			long waited = micros() - command.arrivedAt;
-			return RecordWriter.this.calls.windows().maxWait(command.lease)
+			return RecordWriter.this.calls.windows().maxWait(command)
 					- ((command.kind == Kind.RENEWAL) ? waited : Math.min(waited, this.yielded));
 		}
 

@@ -198,6 +198,19 @@ class RecordLockStoreTests {
 		}
 	}
 
+	@Test
+	void delayedRenewalDoesNotShortenALongerLease() {
+		attempt(this.one, "holder", LEASE);
+		enlist(this.other, "next");
+		// The first write is rejected, so the renewal is decided again after a delay.
+		this.world.delay = () -> Duration.ofMillis(200);
+		assertThat(this.world.await(this.one.renew(KEY, "holder", LockStore.ANY_GRANT, Duration.ofSeconds(2))))
+			.isTrue();
+		enlist(this.other, "next");
+		this.world.advance(Duration.ofSeconds(7));
+		assertThat(enlist(this.other, "next")).isInstanceOf(Denied.class);
+	}
+
 	/** By the holder's own count, the first lease would still cover the renewal. */
 	@Test
 	void renewalLastsForOthersAlthoughTheHolderSawItsGrantLate() {

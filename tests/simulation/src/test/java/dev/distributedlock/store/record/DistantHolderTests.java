@@ -48,6 +48,9 @@ class DistantHolderTests {
 
 	private static final LockRequest READ = WRITE.shared();
 
+	/** The shortest lease that suffices at this distance. */
+	private static final LockRequest SHORT_READ = READ.leaseTime(Duration.ofSeconds(6));
+
 	private final VirtualTime time = new VirtualTime(1);
 
 	private final List<SimulatedNode> near = new ArrayList<>();
@@ -125,6 +128,49 @@ class DistantHolderTests {
 		pass(4_500);
 		this.far.pause(3_000 * MS);
 		pass(20_000);
+		assertThat(reader.isValid()).isTrue();
+	}
+
+	@Test
+	void readerKeepsItsLockAfterASlowAcquisitionIfTheWallClocksDiffer() {
+		this.far = deploy(50_000 * MS);
+		hold(this.near.get(0), READ);
+		CompletableFuture<LockLease> reader = this.far.acquire(SHORT_READ);
+		pass(10);
+		this.far.pause(1_600 * MS);
+		pass(1_850);
+		keepBusy(READ);
+		pass(2_850);
+		// The last chance to renew the lease has passed.
+		this.far.pause(1_400 * MS);
+		pass(2_000);
+		assertThat(reader).isCompletedWithValueMatching(LockLease::isValid);
+	}
+
+	@Test
+	void readersKeepTheirLockInAGroupWithALaterOne() {
+		List<CompletableFuture<LockLease>> readers = IntStream.range(0, 8)
+			.mapToObj((i) -> this.far.acquire(SHORT_READ))
+			.toList();
+		pass(1_800);
+		hold(this.far, SHORT_READ);
+		keepBusy(READ);
+		pass(2_800);
+		// The last chance to renew the earlier leases has passed.
+		this.far.pause(1_400 * MS);
+		pass(2_000);
+		assertThat(readers).allMatch((reader) -> reader.join().isValid());
+	}
+
+	@Test
+	void readerKeepsItsLockIfTheOthersArriveLateAndTheWallClocksDiffer() {
+		this.far = deploy(50_000 * MS);
+		LockLease reader = hold(this.far, READ);
+		for (SimulatedNode node : this.near) {
+			keepBusy(node, READ);
+			pass(150);
+		}
+		pass(12_000);
 		assertThat(reader.isValid()).isTrue();
 	}
 
@@ -215,6 +261,15 @@ class DistantHolderTests {
 		keepBusy(this.near.get(0), READ.leaseTime(Duration.ofMillis(300)).renew(false));
 		pass(12_000);
 		assertThat(this.leases).isNotEmpty().allMatch((left) -> left.toMillis() >= 250);
+	}
+
+	@Test
+	void callerWithARenewedLeaseWaitsForASixthOfIt() {
+		hold(this.far, READ);
+		this.far.kill();
+		keepBusy(this.near.get(0), READ.leaseTime(Duration.ofMillis(1_200)));
+		pass(12_000);
+		assertThat(this.waits).anyMatch((wait) -> wait >= 200).allMatch((wait) -> wait < 250);
 	}
 
 	private void assertNobodyIsDelayed(LockRequest request) {
