@@ -205,7 +205,11 @@ final class RecordSnapshot {
 	}
 
 	private long lastQuietTime(long now) {
-		return WaiterLiveness.lastQuietTime(this.holders, this.waiters.size(),
+		return lastQuietTime(this.waiters.size(), now);
+	}
+
+	private long lastQuietTime(int waiting, long now) {
+		return WaiterLiveness.lastQuietTime(this.holders, waiting,
 				(holder) -> holder.until() - stamp(holder.owner()).at(), now);
 	}
 
@@ -381,8 +385,7 @@ final class RecordSnapshot {
 			Now now, ClockSkewDetector skewDetector) {
 		Stamp fresh = new Stamp(skewDetector.stamp(now.wall()), now.micros(), now.micros(), 0, 0);
 		Set<Record> unchanged = new HashSet<>(this.holders);
-		// New stamps for silent waiters are only valid for as long as the lock is quiet.
-		unchanged.addAll(isQuiet(now.micros()) ? this.waiters : waiters(now.micros()));
+		unchanged.addAll(vouchesForWaiters(lock, now.micros()) ? this.waiters : waiters(now.micros()));
 		StringJoiner text = new StringJoiner("\n")
 			.add(FORMAT + ' ' + lock.lastToken() + (openRoom ? ' ' + OPEN_ROOM : ""));
 		for (RecordHolder holder : lock.holders()) {
@@ -407,6 +410,15 @@ final class RecordSnapshot {
 					waiter.lease()) + count(waiter.count()));
 		}
 		return text.toString();
+	}
+
+	/**
+	 * Returns whether a write gives silent waiters new stamps, because it may end a quiet
+	 * time. Other writes must not: an instance that has seen a lease late would keep dead
+	 * waiters alive while the others are already detecting them.
+	 */
+	private boolean vouchesForWaiters(LockRecord next, long now) {
+		return isQuiet(now) && !(next.holders().equals(this.holders) && lastQuietTime(next.waiting(), now) == now);
 	}
 
 	private Stamp stamp(String owner) {

@@ -72,6 +72,11 @@ class RecordLockStoreTests {
 		return this.world.await(instance.acquire(new AcquireCommand(KEY, owner, "shop 2", LEASE, true)));
 	}
 
+	private AcquireResult enlistAt(Duration time, LockStore instance, String owner) {
+		this.world.advance(time.minusNanos(this.world.nanos()));
+		return enlist(instance, owner);
+	}
+
 	private List<String> grantsTo(LockStore instance) {
 		List<String> owners = new ArrayList<>();
 		instance.subscribe(new StoreListener() {
@@ -196,6 +201,19 @@ class RecordLockStoreTests {
 			enlist(this.world.instance(Duration.ZERO), "waiter-" + i);
 			assertThat(Duration.ofNanos(this.world.nanos() - seenAt)).isLessThan(LEASE.plusSeconds(3));
 		}
+	}
+
+	@Test
+	void instanceThatHasSeenALeaseLateKeepsNoDeadWaiterAlive() {
+		attempt(this.one, "dead holder", LEASE);
+		enlist(this.one, "dead waiter");
+		enlist(this.other, "next");
+		LockStore late = this.world.instance(Duration.ZERO);
+		enlistAt(Duration.ofSeconds(4), late, "third");
+		enlistAt(Duration.ofSeconds(7), this.other, "next");
+		enlistAt(Duration.ofSeconds(8), late, "fourth");
+		enlistAt(Duration.ofSeconds(9), this.other, "next");
+		assertThat(enlistAt(LEASE.plusMillis(200), this.other, "next")).isInstanceOf(Acquired.class);
 	}
 
 	@Test
