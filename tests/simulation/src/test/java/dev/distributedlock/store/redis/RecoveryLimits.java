@@ -95,7 +95,9 @@ final class RecoveryLimits {
 		this.replies.clear();
 		this.master = next;
 		this.graceEnd = Long.MAX_VALUE;
-		this.startedWithAGate = next.origin != Origin.REPLICA && hasGate();
+		// A replica usually has a mere copy of the gate. But if its master has started
+		// from a snapshot, it has the gate of that snapshot until the first heartbeat.
+		this.startedWithAGate = (next.origin == Origin.REPLICA) ? hasOpenGate() : hasGate();
 		this.window = this.startedWithAGate ? Window.SNAPSHOT : Window.CLOSED;
 	}
 
@@ -157,6 +159,11 @@ final class RecoveryLimits {
 		return this.master.expected(this.gate).value(this.gate) != null;
 	}
 
+	private boolean hasOpenGate() {
+		return this.master.expected(this.gate).value(this.gate) instanceof String state && state.indexOf(' ') < 0
+				&& !state.equals("copy");
+	}
+
 	boolean hasStartedWithAGate() {
 		return this.startedWithAGate;
 	}
@@ -167,8 +174,7 @@ final class RecoveryLimits {
 
 	/** Returns whether the master grants locks, and must have those of all instances. */
 	boolean isSettled() {
-		return this.awaited.isEmpty() && this.master.expected(this.gate).value(this.gate) instanceof String state
-				&& state.indexOf(' ') < 0 && !state.equals("copy");
+		return this.awaited.isEmpty() && hasOpenGate();
 	}
 
 	/** Returns why the master may grant a lock that an instance has yet to reclaim. */

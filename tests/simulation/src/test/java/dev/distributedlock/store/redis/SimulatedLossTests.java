@@ -17,6 +17,7 @@ package dev.distributedlock.store.redis;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -26,10 +27,12 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.VirtualTime;
 import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.redis.RecoveryLimits.Limit;
 import dev.distributedlock.store.redis.RedisModel.Origin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
@@ -153,6 +156,21 @@ class SimulatedLossTests extends RecoveryScenario {
 		await(this.first.store.release(KEY, "a", held.token()));
 		run(3_000);
 		assertThat(holders()).isEmpty();
+	}
+
+	/**
+	 * A replica gets the gate only with a full resynchronization, and keeps it until a
+	 * heartbeat is replicated.
+	 */
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void replicaHasAWindowOnlyWhileItHasTheGateOfASnapshot(boolean hasAHeartbeat) {
+		failOver(master().successor(Origin.SNAPSHOT), all());
+		run(hasAHeartbeat ? 1_500 : 0);
+		failOver(master().successor(Origin.REPLICA), all());
+		acquire(this.first, attempt("a"));
+		assertThat(outcomes(this.first)).as("recoveries before the grant").hasSize(hasAHeartbeat ? 1 : 0);
+		assertThat(this.fleet.redis.reached).isEqualTo(hasAHeartbeat ? Set.of() : Set.of(Limit.WINDOW));
 	}
 
 	private void useOnANewInstance() {
