@@ -118,6 +118,10 @@ final class HeartbeatRounds {
 			}
 			case RESEND_RELEASES_AND_HEARTBEAT ->
 				this.commands.resendReleases().thenCompose((resent) -> send(Step.HEARTBEAT));
+			case RETRY_RELEASES -> {
+				this.commands.retryReleases();
+				yield DONE;
+			}
 			case LEAVE -> this.commands.leave(this.roster);
 		};
 	}

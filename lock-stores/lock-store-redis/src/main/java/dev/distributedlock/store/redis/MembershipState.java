@@ -77,7 +77,7 @@ final class MembershipState {
 			return adopt(now);
 		}
 		return (this.phase == Phase.RECLAIMING) ? enter(Phase.RECLAIMING, Step.RECLAIM)
-				: enter(this.last.recovering() ? Phase.WAITING : Phase.OPEN, Step.NONE);
+				: enter(this.last.recovering() ? Phase.WAITING : Phase.OPEN, Step.RETRY_RELEASES);
 	}
 
 	private Transition adopt(long now) {
@@ -209,7 +209,8 @@ final class MembershipState {
 	/** What to send after an event. */
 	enum Step {
 
-		NONE, HEARTBEAT, RECLAIM, INVESTIGATE_AND_RECLAIM, RESEND_RELEASES, RESEND_RELEASES_AND_HEARTBEAT, LEAVE
+		NONE, HEARTBEAT, RECLAIM, INVESTIGATE_AND_RECLAIM, RESEND_RELEASES, RESEND_RELEASES_AND_HEARTBEAT,
+		RETRY_RELEASES, LEAVE
 
 	}
 

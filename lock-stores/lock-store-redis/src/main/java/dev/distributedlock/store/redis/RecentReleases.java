@@ -49,8 +49,8 @@ final class RecentReleases implements StoreListener {
 	 * - An attempt is denied by a grant that this instance has released. This sign needs
 	 *   neither a subscription nor a failed command, and concerns that lock only.
 	 *
-	 * A resend that fails is retried with a later release or denial, which shows that
-	 * Redis is responding. No timer is involved, so a client that was stopped stays disconnected.
+	 * A resend that fails is retried with a later heartbeat, release or denial, which shows that
+	 * Redis is responding. This class has no timer, so a client that was stopped stays disconnected.
 	 */
 
 	/**
@@ -198,7 +198,10 @@ final class RecentReleases implements StoreListener {
 		return result;
 	}
 
-	private void sendDue() {
+	/**
+	 * Sends the releases that are due, unless a resend is in flight or has just failed.
+	 */
+	void sendDue() {
 		// A loop, because recursing on already completed responses would overflow the
 		// stack.
 		for (List<Release> next = takeDue(); !next.isEmpty(); next = takeDue()) {

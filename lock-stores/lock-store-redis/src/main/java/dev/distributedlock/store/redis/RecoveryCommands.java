@@ -160,6 +160,17 @@ final class RecoveryCommands {
 				false, RELEASES_NANOS);
 	}
 
+	/**
+	 * Retries the resends that have failed, because an idle instance has no other
+	 * occasion.
+	 */
+	void retryReleases() {
+		// A resend that is postponed would make a stopped store join the roster again.
+		if (this.timer.isRunning()) {
+			this.releases.sendDue();
+		}
+	}
+
 	CompletionStage<Boolean> leave(List<String> roster) {
 		return this.transport.test(LockScript.HEARTBEAT, roster, this.member);
 	}

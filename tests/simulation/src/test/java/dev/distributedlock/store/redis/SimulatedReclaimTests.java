@@ -34,6 +34,7 @@ import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.redis.RedisModel.Origin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -249,6 +250,45 @@ class SimulatedReclaimTests extends RecoveryScenario {
 		run(1_500);
 		response.run();
 		assertThat(await(released)).isTrue();
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void idleInstanceRetriesAResentReleaseThatHasFailed(Topology topology) {
+		deploy(topology);
+		failOverWithoutARelease();
+		run(5_000);
+		assertThat(holders()).containsExactly("a");
+		this.first.interceptor = (call) -> call;
+		run(2_100);
+		assertThat(holders()).isEmpty();
+	}
+
+	@Test
+	void stoppedStoreDoesNotRetryAResentRelease() {
+		failOverWithoutARelease();
+		run(5_000);
+		Runnable response = delayResponse(this.first, LockScript.HEARTBEAT);
+		run(1_500);
+		List<LockScript> sent = new ArrayList<>();
+		this.first.interceptor = (call) -> {
+			sent.add(call.script());
+			return call;
+		};
+		CompletionStage<?> stopped = this.first.store.recovery().stop();
+		response.run();
+		await(stopped);
+		run(5_000);
+		assertThat(sent).as("only to leave the roster").containsExactly(LockScript.HEARTBEAT);
+	}
+
+	/** The new master has a grant but not its release, and each resend fails. */
+	private void failOverWithoutARelease() {
+		Acquired held = acquire(this.first, attempt("a"));
+		RedisModel replica = master().successor(Origin.REPLICA);
+		await(this.first.store.release(KEY, "a", held.token()));
+		reject(this.first, LockScript.RELEASE, LockStoreException.retryable("timeout"));
+		failOver(replica, all());
 	}
 
 	@ParameterizedTest
