@@ -62,6 +62,9 @@ final class SimulatedClient implements RedisTransport {
 	/** Whether it acts like a version that does nothing about evictions. */
 	boolean outdated;
 
+	/** Whether its subscription becomes active, which needs a user with channels. */
+	boolean maySubscribe = true;
+
 	SimulatedClient(SimulatedRedis redis, SimulatedNode node, SimulatedNetwork network, RedisModel[] masters) {
 		this.redis = redis;
 		this.node = node;
@@ -85,7 +88,7 @@ final class SimulatedClient implements RedisTransport {
 	}
 
 	private void listen() {
-		if (!this.listeners.isEmpty()) {
+		if (this.maySubscribe && !this.listeners.isEmpty()) {
 			for (RedisModel master : this.masters) {
 				master.subscribers.put(channel(),
 						(message) -> this.network.deliver(() -> this.listeners.onMessage(message)));

@@ -18,12 +18,14 @@ package dev.distributedlock.store.redis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.VirtualTime;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.redis.RedisModel.Origin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -74,6 +76,29 @@ class SimulatedHeartbeatTests extends RecoveryScenario {
 		run(1_500);
 		assertThat(outcomes(this.first)).as("only once")
 			.containsOnlyOnce(RecoveryOutcome.TIMEOUT, RecoveryOutcome.COMPLETE);
+	}
+
+	/** The engine polls more often until it is notified that messages arrive. */
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void endOfARecoveryResumesOnlyAnActiveSubscription(boolean active) {
+		AtomicInteger resumed = new AtomicInteger();
+		this.first.maySubscribe = active;
+		LockStore.Subscription ignored = this.first.store.subscribe(new StoreListener() {
+
+			@Override
+			public void resumed() {
+				resumed.incrementAndGet();
+			}
+
+		});
+		restart(this.first, this.second);
+		run(2_000);
+		resumed.set(0);
+		follow(this.third);
+		run(1_500);
+		assertThat(outcomes(this.first)).containsExactly(RecoveryOutcome.COMPLETE);
+		assertThat(resumed).hasValue(active ? 1 : 0);
 	}
 
 	@ParameterizedTest
