@@ -187,7 +187,8 @@ public final class LeaseGroup implements LockLeases {
 
 	private CompletionStage<Void> end(boolean used) {
 		try {
-			return (this.leases.size() > 1) ? CommandGroup.send(() -> endTogether(used)) : endTogether(used);
+			return (this.leases.size() != 1) ? CommandGroup.send(() -> endTogether(used))
+					: end(this.leases.get(0), used);
 		}
 		catch (Error ex) {
 			// Creating the futures may run out of memory. A lease can mark itself as

@@ -76,8 +76,8 @@ public final class LockSequence {
 	/** {@code null} while the wait times are not known. */
 	private @Nullable LockSettings settings;
 
-	/** The longest wait time, zero if all locks are tried once. */
-	private Duration longest = Duration.ZERO;
+	/** The longest wait time. Most sequences have one request, and never need it. */
+	private @Nullable Duration longest;
 
 	private LongSupplier clock = () -> 0;
 
@@ -118,11 +118,6 @@ public final class LockSequence {
 	 */
 	public LockSequence limitedBy(LockSettings settings, LongSupplier clock) {
 		this.settings = settings;
-		this.longest = this.requests.stream()
-			.map(this::waitTime)
-			.filter(Objects::nonNull)
-			.max(Comparator.naturalOrder())
-			.orElse(Duration.ZERO);
 		this.clock = clock;
 		this.start = clock.getAsLong();
 		return this;
@@ -337,12 +332,23 @@ public final class LockSequence {
 	}
 
 	private void requireTime(LockRequest next) {
-		if (this.settings != null && passed().minus(GRACE).compareTo(this.longest) > 0) {
+		if (this.settings != null && passed().minus(GRACE).compareTo(longest()) > 0) {
 			throw new LockBusyException(
 					"Lock '" + next.name() + "' not acquired: acquiring " + this.requests.size()
-							+ " locks took longer than their wait time of " + this.longest.toMillis() + "ms",
-					next.name(), this.longest, null);
+							+ " locks took longer than their wait time of " + longest().toMillis() + "ms",
+					next.name(), longest(), null);
 		}
+	}
+
+	private Duration longest() {
+		if (this.longest == null) {
+			this.longest = this.requests.stream()
+				.map(this::waitTime)
+				.filter(Objects::nonNull)
+				.max(Comparator.naturalOrder())
+				.orElse(Duration.ZERO);
+		}
+		return this.longest;
 	}
 
 	/**

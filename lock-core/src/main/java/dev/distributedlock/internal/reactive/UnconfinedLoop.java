@@ -28,28 +28,33 @@ import kotlinx.coroutines.Dispatchers;
 // already running one. The task is then queued until that one has suspended.
 final class UnconfinedLoop implements Continuation<Unit> {
 
-	private static final ThreadLocal<UnconfinedLoop> PROBE = ThreadLocal.withInitial(UnconfinedLoop::new);
+	/**
+	 * Whether the thread has a queued probe. A type of the JDK, because a pooled thread
+	 * must not keep the class loader of the application.
+	 */
+	private static final ThreadLocal<boolean[]> QUEUED = ThreadLocal.withInitial(() -> new boolean[1]);
 
-	private boolean queued;
+	private final boolean[] queued;
 
-	private UnconfinedLoop() {
+	private UnconfinedLoop(boolean[] queued) {
+		this.queued = queued;
 	}
 
 	/** Returns whether the current thread is in that loop. */
 	static boolean isRunning() {
-		UnconfinedLoop probe = PROBE.get();
+		boolean[] queued = QUEUED.get();
 		// A loop does not end before it has run all of its tasks.
-		if (!probe.queued) {
-			probe.queued = true;
+		if (!queued[0]) {
+			queued[0] = true;
 			try {
-				Dispatchers.getUnconfined().interceptContinuation(probe).resumeWith(Unit.INSTANCE);
+				Dispatchers.getUnconfined().interceptContinuation(new UnconfinedLoop(queued)).resumeWith(Unit.INSTANCE);
 			}
 			catch (Error ex) {
-				probe.queued = false;
+				queued[0] = false;
 				throw ex;
 			}
 		}
-		return probe.queued;
+		return queued[0];
 	}
 
 	@Override
@@ -59,9 +64,7 @@ final class UnconfinedLoop implements Continuation<Unit> {
 
 	@Override
 	public void resumeWith(Object result) {
-		this.queued = false;
-		// A pooled thread must not keep the class loader of the application.
-		PROBE.remove();
+		this.queued[0] = false;
 	}
 
 }

@@ -49,7 +49,8 @@ public record DeclaredLock(DeclarationSite declaration, LockDefinition definitio
 	 * @return one request for each key
 	 */
 	public List<LockRequest> requestsFor(MethodInvocation invocation) {
-		return this.keys.of(invocation).stream().map(this::request).toList();
+		List<LockKey> keys = this.keys.of(invocation);
+		return (keys.size() != 1) ? keys.stream().map(this::request).toList() : List.of(request(keys.get(0)));
 	}
 
 	/** Returns whether this lock has the same name and key, and excludes as much. */
