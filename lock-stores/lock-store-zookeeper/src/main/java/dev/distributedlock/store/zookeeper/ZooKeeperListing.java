@@ -75,9 +75,6 @@ final class ZooKeeperListing {
 
 	private volatile LostListings lost = LostListings.NONE;
 
-	/** Outlasts the stored size, which the probe of an earlier version erases. */
-	private volatile boolean hasListed;
-
 	ZooKeeperListing(ZooKeeperNodes nodes, String path) {
 		this.nodes = nodes;
 		this.path = path;
@@ -125,7 +122,7 @@ final class ZooKeeperListing {
 			throw ZooKeeperFailure.tooManyToList(count, "takes about " + bytes + " bytes", limit);
 		}
 		boolean mayExceed = HEADER_BYTES + (long) count * MAX_NAME_BYTES > limit;
-		boolean measured = this.hasListed || !stored.equals(ListingSize.UNKNOWN);
+		boolean measured = !stored.equals(ListingSize.UNKNOWN);
 		double share = measured ? (double) bytes / limit : 1;
 		LostListings before = this.lost;
 		if (mayExceed && !before.allowAnother(count, share, Ticker.system().nanos())) {
@@ -136,7 +133,6 @@ final class ZooKeeperListing {
 			.whenComplete((names, failure) -> {
 				if (failure == null) {
 					this.lost = LostListings.NONE;
-					this.hasListed = true;
 					store(parent, stored.withListing(names), -1);
 				}
 				else if (mayExceed && ZooKeeperFailure.isConnectionLoss(failure)) {
