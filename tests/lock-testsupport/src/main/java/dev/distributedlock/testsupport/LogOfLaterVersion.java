@@ -24,8 +24,8 @@ import dev.distributedlock.store.log.ReplicatedLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes an instance act as one of the next version. It raises the version of all entries
- * and snapshots that the instance writes, and lowers that of all that it reads.
+ * Makes an instance act as one of a later version that cannot read the current one. It
+ * swaps the two versions in all entries and snapshots that the instance writes or reads.
  *
  * @param log the real log
  */
@@ -36,12 +36,14 @@ record LogOfLaterVersion(ReplicatedLog log) implements ReplicatedLog {
 	/** The version of a log's header, which is the same in all versions. */
 	private static final int HEADER = 1;
 
-	private static byte[] shifted(byte[] frame, int versions) {
+	private static final int CURRENT = 2;
+
+	private static byte[] swapped(byte[] frame) {
 		if (frame.length == 0 || frame[VERSION] == HEADER) {
 			return frame;
 		}
 		byte[] copy = frame.clone();
-		copy[VERSION] = (byte) (copy[VERSION] + versions);
+		copy[VERSION] = (byte) ((copy[VERSION] == CURRENT) ? CURRENT + 1 : CURRENT);
 		int end = copy.length - Integer.BYTES;
 		CRC32 checksum = new CRC32();
 		checksum.update(copy, 0, end);
@@ -55,7 +57,7 @@ record LogOfLaterVersion(ReplicatedLog log) implements ReplicatedLog {
 
 	@Override
 	public CompletionStage<?> append(int partition, byte[] record) {
-		return this.log.append(partition, shifted(record, 1));
+		return this.log.append(partition, swapped(record));
 	}
 
 	@Override
@@ -64,17 +66,17 @@ record LogOfLaterVersion(ReplicatedLog log) implements ReplicatedLog {
 
 			@Override
 			public void restore(byte @Nullable [] snapshot) {
-				follower.restore((snapshot != null) ? shifted(snapshot, -1) : null);
+				follower.restore((snapshot != null) ? swapped(snapshot) : null);
 			}
 
 			@Override
 			public void apply(long position, long epoch, long millis, byte[] record) {
-				follower.apply(position, epoch, millis, shifted(record, -1));
+				follower.apply(position, epoch, millis, swapped(record));
 			}
 
 			@Override
 			public byte[] snapshot() {
-				return shifted(follower.snapshot(), 1);
+				return swapped(follower.snapshot());
 			}
 
 			@Override
@@ -87,7 +89,7 @@ record LogOfLaterVersion(ReplicatedLog log) implements ReplicatedLog {
 
 	@Override
 	public CompletionStage<?> keep(int partition, long position, byte[] snapshot) {
-		return this.log.keep(partition, position, shifted(snapshot, 1));
+		return this.log.keep(partition, position, swapped(snapshot));
 	}
 
 	@Override

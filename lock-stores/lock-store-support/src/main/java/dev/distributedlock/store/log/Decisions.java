@@ -42,10 +42,16 @@ final class Decisions {
 
 	private @Nullable Numbered command;
 
+	private @Nullable Numbered skipped;
+
 	private boolean snapshotDue;
 
 	void startCommand(Numbered command) {
 		this.command = command;
+	}
+
+	void skipCommand(Numbered command) {
+		this.skipped = command;
 	}
 
 	void add(Response response) {
@@ -74,6 +80,11 @@ final class Decisions {
 	/** Returns the executed command, if there is one. */
 	@Nullable Numbered command() {
 		return this.command;
+	}
+
+	/** Returns the command that had no effect because a header was missing, if any. */
+	@Nullable Numbered skipped() {
+		return this.skipped;
 	}
 
 	/** Returns one response for each part of the command, in order. */

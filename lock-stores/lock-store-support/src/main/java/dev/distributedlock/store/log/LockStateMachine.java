@@ -109,15 +109,15 @@ final class LockStateMachine {
 		this.position = -1;
 	}
 
-	private LockStateMachine(BytesIn in) {
+	private LockStateMachine(BytesIn in, boolean version1) {
 		this.position = in.integer64();
 		this.time = new LogTime(in);
 		this.lastToken = in.integer64();
 		this.partitions = in.integer32();
-		this.hasHeader = in.bool();
+		this.hasHeader = !version1 && in.bool();
 		this.marks = new SnapshotMarks(in);
 		this.sessions = Sessions.readFrom(in);
-		this.minimumHolds = MinimumHolds.readFrom(in);
+		this.minimumHolds = version1 ? new MinimumHolds() : MinimumHolds.readFrom(in);
 		for (int size = in.integer32(); size > 0; size--) {
 			LockKey key = LockKey.parse(in.text());
 			LockRecord lock = SnapshotFormat.lock(in);
@@ -128,7 +128,7 @@ final class LockStateMachine {
 
 	/** Creates a state machine from a snapshot. */
 	static LockStateMachine restored(byte[] snapshot) {
-		return new LockStateMachine(SnapshotFormat.open(snapshot));
+		return new LockStateMachine(SnapshotFormat.open(snapshot), Frame.SNAPSHOT.version(snapshot) == 1);
 	}
 
 	/**
@@ -136,12 +136,18 @@ final class LockStateMachine {
 	 * bytes.
 	 */
 	byte[] snapshot() {
-		BytesOut out = SnapshotFormat.create().put(this.position);
+		boolean version1 = isVersion1();
+		BytesOut out = Frame.SNAPSHOT.begin(version1 ? 1 : LogCodec.VERSION).put(this.position);
 		this.time.writeTo(out);
-		out.put(this.lastToken).put(this.partitions).put(this.hasHeader);
+		out.put(this.lastToken).put(this.partitions);
+		if (!version1) {
+			out.put(this.hasHeader);
+		}
 		this.marks.writeTo(out);
 		this.sessions.writeTo(out);
-		this.minimumHolds.writeTo(out);
+		if (!version1) {
+			this.minimumHolds.writeTo(out);
+		}
 		out.put(this.locks.size());
 		inOrder().forEach((key, lock) -> SnapshotFormat.put(out.put(key.value()), lock));
 		return Frame.end(out);
@@ -149,7 +155,7 @@ final class LockStateMachine {
 
 	/**
 	 * Applies the next entry. An entry that was already applied has no effect.
-	 * @throws LockStoreException if the entry shows that the log belongs to another
+	 * @throws LockStoreException if the entry shows that the log belongs to a later
 	 * version
 	 */
 	Decisions apply(long position, long epoch, long millis, byte[] record) {
@@ -157,7 +163,7 @@ final class LockStateMachine {
 		if (position <= this.position) {
 			return decisions;
 		}
-		Numbered numbered = read(record);
+		Numbered numbered = read(record, decisions);
 		this.position = position;
 		boolean newLeader = this.time.isNewLeader(epoch);
 		this.time.advance(epoch, millis);
@@ -178,20 +184,50 @@ final class LockStateMachine {
 	}
 
 	/** Returns the command of an entry, unless {@link LogCodec} gives it no effect. */
-	private @Nullable Numbered read(byte[] record) {
-		if (LogCodec.isHeader(record)) {
+	private @Nullable Numbered read(byte[] record, Decisions decisions) {
+		if (LogCodec.isHeader(record) && this.sessions.isEmpty()) {
 			this.hasHeader = true;
 			return null;
 		}
 		int version = Frame.RECORD.version(record);
-		if (version == LogCodec.VERSION) {
-			return this.hasHeader ? LogCodec.decode(record) : null;
+		if (version == 1) {
+			return readVersion1(record);
 		}
-		if ((version > LogCodec.VERSION) ? this.sessions.allRead(version)
-				: version != Frame.NONE && this.sessions.isEmpty()) {
+		if (version == LogCodec.VERSION) {
+			return readVersion2(record, decisions);
+		}
+		if (version > LogCodec.VERSION && this.sessions.allRead(version)) {
 			throw LogCodec.otherVersion("record", version);
 		}
 		return null;
+	}
+
+	private @Nullable Numbered readVersion1(byte[] record) {
+		if (this.hasHeader && !this.sessions.isEmpty()) {
+			return null;
+		}
+		Numbered numbered = LogCodec.decode(record);
+		if (numbered != null) {
+			// A header alone has not stopped version 1, which executes this entry.
+			this.hasHeader = false;
+		}
+		return numbered;
+	}
+
+	private @Nullable Numbered readVersion2(byte[] record, Decisions decisions) {
+		// Version 1 stops at exactly this entry, so the two never disagree.
+		this.hasHeader |= isVersion1() && this.sessions.allRead(LogCodec.VERSION);
+		Numbered numbered = LogCodec.decode(record);
+		if (numbered != null && !this.hasHeader) {
+			decisions.skipCommand(numbered);
+			return null;
+		}
+		return numbered;
+	}
+
+	/** Returns whether version 1 has begun the log, and has not been stopped yet. */
+	private boolean isVersion1() {
+		return !this.hasHeader && !this.sessions.isEmpty();
 	}
 
 	private void countDowntime(long millis, Decisions decisions) {
@@ -272,7 +308,8 @@ final class LockStateMachine {
 
 	private boolean shorten(Shorten shorten, long millis) {
 		boolean held = changeLease(shorten.key(), (lock) -> lock.shorten(shorten.owner(), shorten.rest(), time()));
-		if (held) {
+		// A snapshot of version 1 lacks these, and replicas must not differ.
+		if (held && !isVersion1()) {
 			this.minimumHolds.add(shorten.key(), shorten.owner(), millis + shorten.rest().toMillis());
 		}
 		return held;
@@ -332,9 +369,14 @@ final class LockStateMachine {
 		return this.time.now();
 	}
 
-	/** Returns whether the log has its {@linkplain LogCodec#header() header}. */
+	/** Returns whether the log has the {@linkplain LogCodec headers} for this version. */
 	boolean hasHeader() {
 		return this.hasHeader;
+	}
+
+	/** Returns the headers that a log of version 1 still needs for its sessions. */
+	List<byte[]> missingHeaders() {
+		return this.sessions.unableToRead(LogCodec.VERSION).stream().map(LogCodec::header).toList();
 	}
 
 	/** Returns the number of locks that are held or waited for. */

@@ -48,11 +48,10 @@ final class LogCodec {
 	 * grant one lock twice. Any change to the effect of an entry must raise it, which
 	 * StableDecisionsTests enforces.
 	 *
-	 * A log belongs to the version of its first entry. An instance of another version stops
-	 * there, or at a snapshot. Its own entries have no effect in any instance, so neither
-	 * an instance that is deployed by mistake nor a forged entry can stop the others.
+	 * An instance stops at the first entry or at a snapshot of a log that a later version has
+	 * begun. Its own entries have no effect there.
 	 *
-	 * A later version can avoid downtime by keeping the formats and decisions of this one.
+	 * A later version must open a log of this one, and so keep its formats and decisions.
 	 * Each entry states which version its sender can read, and an entry of a later version
 	 * takes effect when all sessions can read it (Sessions#allRead). An instance that starts
 	 * after that and does not know the version stops.
@@ -61,9 +60,18 @@ final class LogCodec {
 	 * version, and grant their locks again. So a log begins with a header, which version 1
 	 * takes for a session that reads all versions. It then stops at the next entry. No
 	 * entry has an effect before the header, because any entry can be lost.
+	 *
+	 * A log that version 1 has begun is applied with the decisions of that version, which
+	 * differ only in having no MinimumHolds. This version takes it over with a header for
+	 * each of its sessions, which declares that the session reads all versions. Version 1
+	 * stops at the first entry of this version at which that holds for all sessions, and this
+	 * version takes effect at the same entry. Later entries of version 1 have no effect. If
+	 * an old instance writes between its header and that entry, neither happens, and the
+	 * headers are sent again. An old instance thus stops before it can disagree, and its
+	 * leases stay in the log until they end.
 	 */
 
-	/** The only version that this instance reads, and the one that it writes. */
+	/** The latest version that this instance reads, and the one that it writes. */
 	static final int VERSION = 2;
 
 	/** A longer lease is stored as this one, so that times cannot overflow. */
@@ -99,7 +107,12 @@ final class LogCodec {
 	 * 0, keeps version 1 from executing its command.
 	 */
 	static byte[] header() {
-		return Frame.end(Frame.RECORD.begin(1).put(new UUID(0, 0)).put(Byte.MAX_VALUE).put(0L).put(BYE));
+		return header(new UUID(0, 0));
+	}
+
+	/** Returns the entry after which a session of version 1 lets this version begin. */
+	static byte[] header(UUID session) {
+		return Frame.end(Frame.RECORD.begin(1).put(session).put(Byte.MAX_VALUE).put(0L).put(BYE));
 	}
 
 	static boolean isHeader(byte[] record) {
@@ -167,7 +180,7 @@ final class LogCodec {
 	}
 
 	/**
-	 * Reads an entry of this version.
+	 * Reads an entry of this version or of version 1, which has the same format.
 	 * @return the command, {@code null} if no instance sends such an entry
 	 */
 	static @Nullable Numbered decode(byte[] record) {
@@ -186,10 +199,9 @@ final class LogCodec {
 
 	static LockStoreException otherVersion(String what, int version) {
 		return LockStoreException.nonRetryable("The log contains a " + what + " of version " + version
-				+ ", but this instance only supports version " + VERSION + ". "
-				+ ((version > VERSION) ? "Upgrade this instance to the version that wrote the log. To return"
-						: "The two versions cannot share a log. To upgrade")
-				+ " to this version everywhere, stop all instances and delete the log with its snapshots");
+				+ ", but this instance only supports version " + VERSION
+				+ " and earlier. Upgrade this instance to the version that wrote the log. To return to this version "
+				+ "everywhere, stop all instances and delete the log with its snapshots");
 	}
 
 	private static @Nullable LogCommand command(BytesIn in) {

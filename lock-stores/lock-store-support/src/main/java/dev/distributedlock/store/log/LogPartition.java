@@ -108,7 +108,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 	private volatile @Nullable LockStoreException failure;
 
 	/**
-	 * The failure caused by another version. It is cleared by the next state that can be
+	 * The failure caused by a later version. It is cleared by the next state that can be
 	 * read. Used only by the thread that applies entries.
 	 */
 	private @Nullable LockStoreException unreadable;
@@ -144,21 +144,42 @@ final class LogPartition implements ReplicatedLog.Follower {
 			mine = ++this.lastNumber;
 			this.idle = 0;
 			response = this.pending.expect(mine);
-			appended = append(new Numbered(this.session, mine, command));
+			appended = append(List.of(), new Numbered(this.session, mine, command));
 		}
-		appended.whenComplete((taken, failed) -> {
-			if (failed != null) {
-				this.pending.fail(mine, notTaken(failed));
-			}
-		});
+		failUnlessTaken(mine, appended);
 		return response;
 	}
 
-	private CompletionStage<?> append(Numbered numbered) {
+	/**
+	 * Sends a command again that had no effect. An instance learns only from the log
+	 * which headers it needs, and its first commands are sent before it has read it.
+	 */
+	private void resend(List<byte[]> headers, Numbered skipped) {
+		CompletionStage<?> appended;
+		synchronized (this.order) {
+			if (!this.pending.isExpected(skipped.number())) {
+				return;
+			}
+			appended = append(headers, skipped);
+		}
+		failUnlessTaken(skipped.number(), appended);
+	}
+
+	private void failUnlessTaken(long number, CompletionStage<?> appended) {
+		appended.whenComplete((taken, failed) -> {
+			if (failed != null) {
+				this.pending.fail(number, notTaken(failed));
+			}
+		});
+	}
+
+	private CompletionStage<?> append(List<byte[]> sessionHeaders, Numbered numbered) {
 		try {
 			if (!this.hasHeader) {
-				// If it is lost, the command has no effect and gets no response.
-				CompletionStage<?> ignored = this.log.append(this.number, LogCodec.header());
+				// If one is lost, the command has no effect and is sent again.
+				for (byte[] header : sessionHeaders.isEmpty() ? List.of(LogCodec.header()) : sessionHeaders) {
+					CompletionStage<?> ignored = this.log.append(this.number, header);
+				}
 			}
 			return this.log.append(this.number, LogCodec.encode(numbered));
 		}
@@ -245,6 +266,11 @@ final class LogPartition implements ReplicatedLog.Follower {
 			this.size = this.machine.size();
 			this.hasHeader = this.machine.hasHeader();
 			publish(decisions);
+			Numbered skipped = decisions.skipped();
+			if (skipped != null && isMine(skipped)) {
+				List<byte[]> headers = this.machine.missingHeaders();
+				this.messages.run(() -> resend(headers, skipped));
+			}
 			if (decisions.isSnapshotDue() && isMine(decisions.command())) {
 				CompletionStage<?> ignored = this.log.keep(this.number, position, this.machine.snapshot())
 					.whenComplete((kept, ex) -> this.messages.run(() -> kept(ex)));

@@ -55,6 +55,10 @@ final class PendingResponses {
 		return response;
 	}
 
+	boolean isExpected(long number) {
+		return this.pending.containsKey(number);
+	}
+
 	/**
 	 * Completes the response to an entry that was read back. Earlier ones that are still
 	 * pending fail, because the state machine no longer accepts them, see

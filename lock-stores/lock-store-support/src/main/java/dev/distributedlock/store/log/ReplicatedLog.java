@@ -90,7 +90,7 @@ public interface ReplicatedLog extends AutoCloseable {
 		 * Replaces the current state. Called before the first entry, and when entries
 		 * were missed or the log was replaced.
 		 * @param snapshot a stored snapshot, {@code null} for the start of an empty log
-		 * @throws LockStoreException if the snapshot is of another version
+		 * @throws LockStoreException if the snapshot is of a later version
 		 */
 		void restore(byte @Nullable [] snapshot);
 

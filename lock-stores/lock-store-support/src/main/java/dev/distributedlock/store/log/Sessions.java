@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.store.log;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -57,6 +58,15 @@ final class Sessions {
 	 */
 	boolean allRead(int version) {
 		return this.sessions.values().stream().allMatch((session) -> session.reads() >= version);
+	}
+
+	/** Returns the sessions because of which {@link #allRead} is false. */
+	List<UUID> unableToRead(int version) {
+		return this.sessions.entrySet()
+			.stream()
+			.filter((session) -> session.getValue().reads() < version)
+			.map(Map.Entry::getKey)
+			.toList();
 	}
 
 	/**

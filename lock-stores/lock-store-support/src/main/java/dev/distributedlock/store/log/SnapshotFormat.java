@@ -31,17 +31,13 @@ final class SnapshotFormat {
 	private SnapshotFormat() {
 	}
 
-	static BytesOut create() {
-		return Frame.SNAPSHOT.begin(LogCodec.VERSION);
-	}
-
 	static BytesIn open(byte[] snapshot) {
 		int version = Frame.SNAPSHOT.version(snapshot);
 		if (version == Frame.NONE) {
 			throw LockStoreException
 				.nonRetryable("The snapshots of the log contain other data. Check that nothing else writes to them");
 		}
-		if (version != LogCodec.VERSION) {
+		if (version != 1 && version != LogCodec.VERSION) {
 			throw LogCodec.otherVersion("snapshot", version);
 		}
 		return Frame.content(snapshot);

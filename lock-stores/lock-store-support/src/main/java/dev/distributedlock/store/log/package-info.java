@@ -38,8 +38,10 @@
  * to the next waiter. Instances read their grants, losses and revocations from the log,
  * without separate messages.</li>
  * </ul>
- * <b>Versions:</b> a log belongs to one version of the formats and decisions. An instance
- * of another version refuses all commands, and its entries have no effect on the others.
+ * <b>Versions:</b> one version of the formats and decisions is in effect at each entry.
+ * An instance takes over a log of an earlier version with all its locks, which stops the
+ * instances of that version. In a log of a later version, it refuses all commands, and
+ * its entries have no effect on the others.
  * <p>
  * <b>Not guaranteed:</b> if a log loses confirmed entries (an unclean election, a deleted
  * topic), grants are lost, too. There are then two holders until the first one notices,

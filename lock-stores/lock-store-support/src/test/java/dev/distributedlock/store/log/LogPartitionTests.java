@@ -30,6 +30,7 @@ import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.log.LogCommand.Attempts;
 import dev.distributedlock.store.log.LogCommand.ListLocks;
+import dev.distributedlock.store.log.LogCommand.Numbered;
 import dev.distributedlock.store.log.LogCommand.Release;
 import org.junit.jupiter.api.Test;
 
@@ -72,6 +73,29 @@ class LogPartitionTests {
 			partition.send(ListLocks.NONE);
 		}
 		assertThat(log.records).map(LogCodec::isHeader).containsExactly(true, false, true, false, false, true, false);
+	}
+
+	@Test
+	void commandThatPrecedesTheReplayOfVersion1IsSentAgainUntilItHasAnEffect() {
+		UUID old = new UUID(1, 1);
+		Written log = new Written();
+		log.records.add(Version1Tests.entry(1, new Numbered(old, 1, ListLocks.NONE)));
+		LogPartition partition = partition(log, new Messages(Runnable::run));
+		CompletionStage<?> response = partition.send(ListLocks.NONE);
+		for (int position = 0; position < log.records.size(); position++) {
+			partition.apply(position, 1, 1_000, log.records.get(position));
+			if (position == 2) {
+				// The old instance is still running, and writes after its header.
+				log.records.add(4, Version1Tests.entry(1, new Numbered(old, 2, ListLocks.NONE)));
+			}
+		}
+		assertThat(response).isCompleted();
+		assertThat(log.records).map(Frame.RECORD::version).containsExactly(1, 1, 2, 1, 1, 2, 1, 2);
+		partition.restore(null);
+		for (int position = 0; position < log.records.size(); position++) {
+			partition.apply(position, 1, 1_000, log.records.get(position));
+		}
+		assertThat(log.records).as("after the log was read again").hasSize(8);
 	}
 
 	/** The reader tries again, until an operator deletes the log. */

@@ -23,8 +23,6 @@ import dev.distributedlock.store.log.LogCommand.Hello;
 import dev.distributedlock.store.log.LogCommand.Numbered;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -61,17 +59,15 @@ class OtherVersionTests {
 		assertThat(hello(OLD, LogCodec.VERSION).responses()).hasSize(1);
 	}
 
-	@ParameterizedTest
-	@ValueSource(ints = { EARLIER, LATER })
-	void logThatAnotherVersionHasBegunIsRejectedWithBothVersions(int version) {
-		assertThatThrownBy(() -> apply(entry(version))).satisfies((ex) -> namesBothVersions(ex, version));
+	@Test
+	void logThatALaterVersionHasBegunIsRejectedWithBothVersions() {
+		assertThatThrownBy(() -> apply(entry(LATER))).satisfies(OtherVersionTests::namesBothVersions);
 	}
 
-	@ParameterizedTest
-	@ValueSource(ints = { EARLIER, LATER })
-	void snapshotOfAnotherVersionIsRejectedWithBothVersions(int version) {
-		assertThatThrownBy(() -> LockStateMachine.restored(Frame.end(Frame.SNAPSHOT.begin(version))))
-			.satisfies((ex) -> namesBothVersions(ex, version));
+	@Test
+	void snapshotOfALaterVersionIsRejectedWithBothVersions() {
+		assertThatThrownBy(() -> LockStateMachine.restored(Frame.end(Frame.SNAPSHOT.begin(LATER))))
+			.satisfies(OtherVersionTests::namesBothVersions);
 	}
 
 	@Test
@@ -116,11 +112,11 @@ class OtherVersionTests {
 		assertThatThrownBy(() -> apply(entry(LATER))).isInstanceOf(LockStoreException.class);
 	}
 
-	private static void namesBothVersions(Throwable failure, int other) {
+	private static void namesBothVersions(Throwable failure) {
 		assertThat(failure)
 			.isInstanceOfSatisfying(LockStoreException.class, (ex) -> assertThat(ex.isRetryable()).isFalse())
-			.hasMessageContainingAll("of version " + other, "supports version " + LogCodec.VERSION, "delete the log",
-					(other == LATER) ? "Upgrade this instance" : "To upgrade");
+			.hasMessageContainingAll("of version " + LATER, "supports version " + LogCodec.VERSION, "delete the log",
+					"Upgrade this instance");
 	}
 
 	private Decisions hello(UUID session, int reads) {

@@ -70,7 +70,7 @@ final class PinnedHistory {
 		pass();
 		if (this.position == 2 || chance(200)) {
 			return new History.Entry(this.position, this.epoch, this.millis, 0, null,
-					(this.position == 2) ? LogCodec.header() : new byte[] { 'X' });
+					(this.position == 2) ? header(new UUID(0, 0)) : new byte[] { 'X' });
 		}
 		int instance = this.random.nextInt(3);
 		Numbered command = new Numbered(this.sessions.get(instance), this.position - (chance(20) ? 3 : 0),
@@ -79,6 +79,13 @@ final class PinnedHistory {
 			this.sessions.set(instance, new UUID(this.position, instance));
 		}
 		return new History.Entry(this.position, this.epoch, this.millis, 0, command, LogCodec.encode(command));
+	}
+
+	/**
+	 * Does not use {@link LogCodec}, so that it also works on the classes of version 1.
+	 */
+	static byte[] header(UUID session) {
+		return Frame.end(Frame.RECORD.begin(1).put(session).put(Byte.MAX_VALUE).put(0L).put((byte) 8));
 	}
 
 	private void pass() {

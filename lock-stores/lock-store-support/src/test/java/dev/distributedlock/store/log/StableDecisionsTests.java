@@ -45,8 +45,8 @@ class StableDecisionsTests {
 	private static final String REMEDY = """
 			Instances of two releases would then grant one lock twice, without an error. If the change is not \
 			intended, revert it: LockRecord and the other classes of its package also decide for the logs. If it \
-			is, raise LogCodec.VERSION, add the new digests to PINNED, and state in CHANGELOG.md that the logs of \
-			Kafka, RabbitMQ and Raft must be deleted for the upgrade""";
+			is, raise LogCodec.VERSION, add the new digests to PINNED, and keep the decisions of this version \
+			for its entries, as Version1Tests checks for version 1""";
 
 	private static final int HISTORIES = 40;
 
@@ -101,7 +101,7 @@ class StableDecisionsTests {
 	/**
 	 * Does not use {@code toString()}, which may change without a change of decisions.
 	 */
-	private static byte[] bytes(Decisions decisions) {
+	static byte[] bytes(Decisions decisions) {
 		BytesOut out = new BytesOut().put(decisions.isSnapshotDue());
 		decisions.responses().forEach((response) -> put(out, response));
 		decisions.granted()
