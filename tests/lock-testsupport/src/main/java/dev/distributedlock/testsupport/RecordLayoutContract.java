@@ -19,8 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 
 import dev.distributedlock.LockKey;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.record.RecordStore;
 import dev.distributedlock.store.record.RecordStore.Stored;
 import dev.distributedlock.store.record.RecordStore.Swap;
@@ -36,10 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Pins where and how a {@link RecordStore} keeps a value and its waiting room. The value
  * itself is pinned by {@code RecordFormatTests}.
  */
-public interface RecordLayoutContract extends LaterFormatContract {
-
-	/** The lock of the sample. */
-	LockKey SAMPLE_KEY = LockKey.of("orders", "ä/1");
+public interface RecordLayoutContract extends LaterFormatContract, StoredSampleContract {
 
 	/** Why a sample must not be adapted to a change. */
 	String LAYOUT_IS_FIXED = "The layout has no version, so instances of two releases would not exclude each other. "
@@ -67,19 +66,16 @@ public interface RecordLayoutContract extends LaterFormatContract {
 	}
 
 	/**
-	 * Reads what the server has for the current test, without the record store.
-	 * @return the content by name, in which random parts and times are those of the
-	 * sample
-	 * @throws Exception if the client fails
+	 * Replaces the random parts and the times with those of {@link #sample()}.
+	 * @param text a name or a value that was read from the server
+	 * @return the text to compare
 	 */
-	Map<String, String> readFromServer() throws Exception;
+	default String asInSample(String text) {
+		return text;
+	}
 
-	/**
-	 * Writes a sample, without the record store.
-	 * @param sample the content by name
-	 * @throws Exception if the client fails
-	 */
-	void writeToServer(Map<String, String> sample) throws Exception;
+	@Override
+	LockStore store();
 
 	@Override
 	default void rewriteInLaterFormat(LockKey key) {
@@ -96,9 +92,15 @@ public interface RecordLayoutContract extends LaterFormatContract {
 			.map((room) -> room.swap(new Swap(SAMPLE_KEY, openWithTicket(room), "a value"),
 					new Change(Transition.NONE, "", List.of(), Map.of(), Set.of("a1"))))
 			.orElseGet(() -> records().swap(new Swap(SAMPLE_KEY, Stored.NONE, "a value")))).stored();
-		assertThat(readFromServer()).as("%s", LAYOUT_IS_FIXED).isEqualTo(sample());
+		assertThat(readAsInSample()).as("%s", LAYOUT_IS_FIXED).isEqualTo(sample());
 		assertThat(await(records().swap(new Swap(SAMPLE_KEY, stored, null))).written()).isTrue();
-		assertThat(readFromServer()).as("%s", LAYOUT_IS_FIXED).isEqualTo(sampleOfFreeLock());
+		assertThat(readAsInSample()).as("%s", LAYOUT_IS_FIXED).isEqualTo(sampleOfFreeLock());
+	}
+
+	private Map<String, String> readAsInSample() throws Exception {
+		Map<String, String> content = new TreeMap<>();
+		readFromServer().forEach((name, value) -> content.put(asInSample(name), asInSample(value)));
+		return content;
 	}
 
 	private Stored openWithTicket(WaitingRoom room) {

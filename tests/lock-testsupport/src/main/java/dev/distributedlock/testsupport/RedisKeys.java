@@ -17,6 +17,9 @@ package dev.distributedlock.testsupport;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
@@ -113,6 +116,53 @@ public final class RedisKeys implements AfterEachCallback {
 	public void afterEach(ExtensionContext context) {
 		assertNoneLeft(RedisServer.shared());
 		assertNoSubscription(RedisServer.shared());
+	}
+
+	/**
+	 * Reads all keys.
+	 * @param redis the server
+	 * @return the type and the time to live of each key, without the prefix. Its value,
+	 * fields or members have the same name, followed by a tab and their own
+	 */
+	public Map<String, String> readFrom(RedisServer redis) {
+		Map<String, String> content = new TreeMap<>();
+		for (String key : on(redis)) {
+			String name = key.substring(this.prefix.length());
+			String type = String.valueOf(redis.send("TYPE", key));
+			content.put(name, type + " " + redis.send("PTTL", key));
+			List<?> pairs = (List<?>) Objects.requireNonNull(switch (type) {
+				case "string" -> List.of("", String.valueOf(redis.send("GET", key)));
+				case "hash" -> redis.send("HGETALL", key);
+				default -> redis.send("ZRANGE", key, "0", "-1", "WITHSCORES");
+			});
+			for (int i = 0; i < pairs.size(); i += 2) {
+				content.put(name + "\t" + pairs.get(i), String.valueOf(pairs.get(i + 1)));
+			}
+		}
+		return content;
+	}
+
+	/**
+	 * Writes keys.
+	 * @param redis the server
+	 * @param content what {@link #readFrom} has returned
+	 */
+	public void writeTo(RedisServer redis, Map<String, String> content) {
+		content.forEach((name, value) -> {
+			String[] parts = name.split("\t", 2);
+			if (parts.length == 2) {
+				String key = this.prefix + parts[0];
+				String[] typeAndTime = Objects.requireNonNull(content.get(parts[0])).split(" ", 2);
+				switch (typeAndTime[0]) {
+					case "string" -> redis.send("SET", key, value);
+					case "hash" -> redis.send("HSET", key, parts[1], value);
+					default -> redis.send("ZADD", key, value, parts[1]);
+				}
+				if (!typeAndTime[1].equals("-1")) {
+					redis.send("PEXPIRE", key, typeAndTime[1]);
+				}
+			}
+		});
 	}
 
 	/**

@@ -122,11 +122,21 @@ class CassandraLockStoreIntegrationTests extends RecordStoreContract implements 
 	}
 
 	@Override
+	public String sampleName() {
+		return "cassandra";
+	}
+
+	@Override
+	public String asInSample(String text) {
+		return text.replaceFirst("\\d{13}", "1700000000000");
+	}
+
+	@Override
 	public Map<String, String> readFromServer() {
 		String json = session.execute("SELECT JSON * FROM distributed_lock WHERE name = 'orders:ä/1'")
 			.one()
 			.getString(0);
-		return Map.of("orders:ä/1", json.replaceFirst("\\d{13}", "1700000000000"));
+		return Map.of("orders:ä/1", json);
 	}
 
 	@Override

@@ -105,6 +105,11 @@ class ConsulLockStoreIntegrationTests extends RecordStoreContract
 	}
 
 	@Override
+	public String sampleName() {
+		return "consul";
+	}
+
+	@Override
 	public Map<String, String> readFromServer() {
 		ConsulKeys keys = new ConsulKeys(ConsulServer.SHARED.url());
 		return keys.of(this.prefix)

@@ -115,6 +115,11 @@ class EtcdLockStoreIntegrationTests extends RecordStoreContract
 	}
 
 	@Override
+	public String sampleName() {
+		return "etcd";
+	}
+
+	@Override
 	public Map<String, String> readFromServer() {
 		return await(one.getKVClient().get(utf8(this.prefix), GetOption.builder().isPrefix(true).build())).getKvs()
 			.stream()

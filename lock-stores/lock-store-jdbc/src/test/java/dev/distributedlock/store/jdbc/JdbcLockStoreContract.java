@@ -22,7 +22,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -47,6 +50,7 @@ import dev.distributedlock.store.tck.StoreProbeContract;
 import dev.distributedlock.store.tck.StoreView;
 import dev.distributedlock.testsupport.LaterFormatContract;
 import dev.distributedlock.testsupport.ProxiedNetwork;
+import dev.distributedlock.testsupport.StoredSampleContract;
 import dev.distributedlock.testsupport.TcpProxy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -59,7 +63,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The contract on a real database.
  */
 abstract class JdbcLockStoreContract extends LockStoreContract implements SharedQueueContract, SilentWaitersContract,
-		HolderLookupContract, AdministrationContract, StoreProbeContract, LaterFormatContract {
+		HolderLookupContract, AdministrationContract, StoreProbeContract, LaterFormatContract, StoredSampleContract {
 
 	private static final String SAMPLE_ID = "d11aef3978d13fbe69e9c4020835067b46b0910c768942d08735dbf250f5c864";
 
@@ -142,6 +146,37 @@ abstract class JdbcLockStoreContract extends LockStoreContract implements Shared
 	public void rewriteInLaterFormat(LockKey key) {
 		Database.execute(this.dataSource, "update " + this.table + " set state='2\nH\tlater\n',owner=null,held_until=1,"
 				+ "last_token=1,version=version+1 where id='" + NameCodec.id(key) + "'");
+	}
+
+	/** SQL Server and Oracle have no sample of their own. */
+	@Override
+	public String sampleName() {
+		return "jdbc-" + switch (this.database) {
+			case H2, MYSQL, MARIADB -> this.database.name().toLowerCase(Locale.ROOT);
+			default -> "postgresql";
+		};
+	}
+
+	@Override
+	public Map<String, String> readFromServer() throws SQLException {
+		Map<String, String> columns = new TreeMap<>();
+		try (Connection connection = this.dataSource.getConnection();
+				Statement statement = connection.createStatement();
+				ResultSet row = statement.executeQuery("select * from " + this.table)) {
+			assertThat(row.next()).isTrue();
+			for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+				if (row.getString(i) != null) {
+					columns.put(row.getMetaData().getColumnName(i).toLowerCase(Locale.ROOT), row.getString(i));
+				}
+			}
+		}
+		return columns;
+	}
+
+	@Override
+	public void writeToServer(Map<String, String> sample) {
+		Database.execute(this.dataSource, "insert into " + this.table + "(" + String.join(",", sample.keySet())
+				+ ") values('" + String.join("','", sample.values()) + "')");
 	}
 
 	@Test

@@ -37,6 +37,7 @@ import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.log.EntrySender;
 import dev.distributedlock.store.log.ReplicatedLog;
 import dev.distributedlock.testsupport.LogVersionContract;
+import dev.distributedlock.testsupport.StoredLogContract;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -55,7 +56,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * Tests topics, snapshots and their failure modes, on a real broker.
  */
 @ExtendWith(OutputCaptureExtension.class)
-class KafkaLogIntegrationTests implements LogVersionContract {
+class KafkaLogIntegrationTests implements LogVersionContract, StoredLogContract {
 
 	private static final Duration PATIENCE = Duration.ofMinutes(3);
 
@@ -83,6 +84,11 @@ class KafkaLogIntegrationTests implements LogVersionContract {
 	@AfterEach
 	void close() {
 		this.opened.forEach(KafkaLockStore::close);
+	}
+
+	@Override
+	public String sampleName() {
+		return "kafka";
 	}
 
 	@Override

@@ -94,6 +94,11 @@ class KubernetesLockStoreIntegrationTests extends RecordStoreContract implements
 	}
 
 	@Override
+	public String sampleName() {
+		return "kubernetes";
+	}
+
+	@Override
 	public Map<String, String> readFromServer() {
 		String lease = KubernetesServer.SHARED.cluster()
 			.call("GET", account.leases(this.prefix).path(SAMPLE_KEY), "")
@@ -113,7 +118,7 @@ class KubernetesLockStoreIntegrationTests extends RecordStoreContract implements
 		Leases leases = account.leases(this.prefix);
 		Map<String, Map<String, String>> parts = new HashMap<>();
 		sample.forEach((name, value) -> parts.computeIfAbsent(name.split(" ", -1)[0], (part) -> new HashMap<>())
-			.put(name.split(" ", -1)[1], value));
+			.put(name.split(" ", -1)[1], name.endsWith("/prefix") ? this.prefix : value.replace("\\n", "\n")));
 		Map<String, Object> metadata = new HashMap<>(parts);
 		metadata.put("name", leases.name(SAMPLE_KEY));
 		KubernetesServer.SHARED.cluster().create(leases.path(), Json.write(Map.of("metadata", metadata)));

@@ -158,15 +158,24 @@ class MongoLockStoreIntegrationTests extends RecordStoreContract
 	}
 
 	@Override
+	public String sampleName() {
+		return "mongodb";
+	}
+
+	@Override
+	public String asInSample(String text) {
+		return text.replaceAll("\"\\d{13}\"", "\"1700000000000\"")
+			.replaceAll("\\p{XDigit}{24}", "0123456789abcdef01234567");
+	}
+
+	@Override
 	public Map<String, String> readFromServer() {
 		JsonWriterSettings withTypes = JsonWriterSettings.builder().outputMode(JsonMode.EXTENDED).build();
 		Map<String, String> found = new TreeMap<>();
 		this.database.getCollection("distributed_lock")
 			.find()
 			.forEach((document) -> found.put((String) document.remove("_id"),
-					new Document(new TreeMap<>(document)).toJson(withTypes)
-						.replaceAll("\"\\d{13}\"", "\"1700000000000\"")
-						.replaceAll("\\p{XDigit}{24}", "0123456789abcdef01234567")));
+					new Document(new TreeMap<>(document)).toJson(withTypes)));
 		return found;
 	}
 

@@ -30,6 +30,7 @@ import dev.distributedlock.store.tck.RemoteStore;
 import dev.distributedlock.testsupport.LogVersionContract;
 import dev.distributedlock.testsupport.ProxiedNetwork;
 import dev.distributedlock.testsupport.RabbitServer;
+import dev.distributedlock.testsupport.StoredLogContract;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,7 +40,7 @@ import org.junit.jupiter.api.Test;
  * Runs the store contract tests on a real server. All tests share one stream, and locks
  * that a test leaves behind are revoked afterward.
  */
-class RabbitLockStoreIntegrationTests extends LogLockStoreContract implements LogVersionContract {
+class RabbitLockStoreIntegrationTests extends LogLockStoreContract implements LogVersionContract, StoredLogContract {
 
 	private static final RabbitLockStoreOptions OPTIONS = RabbitLockStoreOptions.defaults()
 		.withStream("contract-" + UUID.randomUUID())
@@ -108,6 +109,11 @@ class RabbitLockStoreIntegrationTests extends LogLockStoreContract implements Lo
 				OPTIONS.withResponseTimeout(Duration.ofSeconds(2)));
 		INSTANCES.add(store);
 		return store;
+	}
+
+	@Override
+	public String sampleName() {
+		return "rabbitmq";
 	}
 
 	@Override

@@ -32,8 +32,10 @@ import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.testsupport.RedisServer;
+import dev.distributedlock.testsupport.StoredSampleContract;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +49,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code EPOCH} for tens of microseconds, and {@code ID} for a random identifier.
  */
 @Tag("merge")
-class StoredFormatIntegrationTests {
+class StoredFormatIntegrationTests implements StoredSampleContract {
 
 	private static final String FORMAT_IS_FIXED = "Instances of two releases share these keys. Revert the change, "
 			+ "or raise the format at the end of a lock's value and state in CHANGELOG.md how to upgrade";
@@ -81,6 +83,26 @@ class StoredFormatIntegrationTests {
 		this.store.close();
 		this.client.shutdown();
 		this.server.close();
+	}
+
+	@Override
+	public LockStore store() {
+		return this.store;
+	}
+
+	@Override
+	public String sampleName() {
+		return "redis";
+	}
+
+	@Override
+	public Map<String, String> readFromServer() {
+		return new dev.distributedlock.testsupport.RedisKeys("lock").readFrom(this.server);
+	}
+
+	@Override
+	public void writeToServer(Map<String, String> sample) {
+		new dev.distributedlock.testsupport.RedisKeys("lock").writeTo(this.server, sample);
 	}
 
 	@Test

@@ -20,9 +20,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -47,6 +49,7 @@ import dev.distributedlock.store.tck.StoreView;
 import dev.distributedlock.testsupport.LaterFormatContract;
 import dev.distributedlock.testsupport.ProxiedNetwork;
 import dev.distributedlock.testsupport.RedisKeys;
+import dev.distributedlock.testsupport.StoredSampleContract;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -60,8 +63,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * The contract on five Redis servers, two of which are down.
  */
-class RedlockLockStoreIntegrationTests extends LockStoreContract
-		implements SharedGrantsContract, HolderLookupContract, StoreProbeContract, LaterFormatContract {
+class RedlockLockStoreIntegrationTests extends LockStoreContract implements SharedGrantsContract, HolderLookupContract,
+		StoreProbeContract, LaterFormatContract, StoredSampleContract {
 
 	private static final List<Integer> RUNNING = List.of(0, 2, 3);
 
@@ -159,6 +162,39 @@ class RedlockLockStoreIntegrationTests extends LockStoreContract
 	@Override
 	public void rewriteInLaterFormat(LockKey key) {
 		RUNNING.forEach((server) -> new RedisKeys(this.prefix).raiseFormats(servers.get(server)));
+	}
+
+	@Override
+	public String sampleName() {
+		return "redlock";
+	}
+
+	@Override
+	public Map<String, String> readFromServer() {
+		Map<String, String> all = new TreeMap<>();
+		RUNNING.forEach((server) -> new RedisKeys(this.prefix).readFrom(servers.get(server))
+			.forEach((name, value) -> all.put(server + name, value)));
+		return all;
+	}
+
+	@Override
+	public void writeToServer(Map<String, String> sample) {
+		for (int server : RUNNING) {
+			Map<String, String> own = new TreeMap<>();
+			sample.forEach((name, value) -> {
+				if (name.startsWith(server + ":")) {
+					own.put(name.substring(1), value);
+				}
+			});
+			new RedisKeys(this.prefix).writeTo(servers.get(server), own);
+		}
+	}
+
+	/** Only the instance that has collected the votes can release them. */
+	@Override
+	public boolean endLeaseInSample(String owner, long token) {
+		RUNNING.forEach((server) -> endLease(server, SAMPLE_KEY));
+		return true;
 	}
 
 	/** Each server has the format of the Redis store, and no keys for a recovery. */

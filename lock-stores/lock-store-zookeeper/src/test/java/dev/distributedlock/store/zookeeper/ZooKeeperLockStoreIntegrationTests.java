@@ -111,13 +111,22 @@ class ZooKeeperLockStoreIntegrationTests extends RecordStoreContract
 	}
 
 	@Override
+	public String sampleName() {
+		return "zookeeper";
+	}
+
+	@Override
+	public String asInSample(String text) {
+		return text.replaceFirst("/\\p{XDigit}+$", "/c0ffee").replaceFirst("^\\p{XDigit}+\n", "c0ffee\n");
+	}
+
+	@Override
 	public Map<String, String> readFromServer() throws Exception {
 		Map<String, String> nodes = new TreeMap<>();
 		List<String> paths = ZKUtil.listSubTreeBFS(two.getZookeeperClient().getZooKeeper(), this.prefix + "/locks");
 		for (String path : paths.subList(1, paths.size())) {
 			String data = new String(two.getData().forPath(path), StandardCharsets.UTF_8);
-			nodes.put(path.substring(this.prefix.length()).replaceFirst("/\\p{XDigit}+$", "/c0ffee"),
-					data.replaceFirst("^\\p{XDigit}+\n", "c0ffee\n"));
+			nodes.put(path.substring(this.prefix.length()), data);
 		}
 		return nodes;
 	}
