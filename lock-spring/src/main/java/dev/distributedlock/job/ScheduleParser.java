@@ -17,7 +17,6 @@ package dev.distributedlock.job;
 
 import java.lang.reflect.Method;
 import java.time.ZoneId;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,6 +70,11 @@ public final class ScheduleParser implements JobSchedules {
 
 	private final Map<DeclarationSite, Parsed> parsed = new ConcurrentHashMap<>();
 
+	private volatile Listing listing = new Listing(List.of(), Set.of());
+
+	/** Spring does not cache this search, which inspects each bean of the application. */
+	private volatile @Nullable List<String> processorNames;
+
 	/**
 	 * Creates a parser.
 	 * @param beans resolves placeholders and expressions, and provides Spring's tasks
@@ -83,10 +87,7 @@ public final class ScheduleParser implements JobSchedules {
 
 	@Override
 	public Declared of(DeclarationSite job) {
-		Set<String> scheduled = processors(factoryOf(job))
-			.flatMap((processor) -> processor.getScheduledTasks().stream())
-			.map((task) -> Schedule.describe(task.getTask()))
-			.collect(Collectors.toSet());
+		Set<String> scheduled = scheduledIn(factoryOf(job));
 		Parsed last = this.parsed.get(job);
 		if (last == null || !last.scheduled().equals(scheduled)) {
 			last = new Parsed((last != null) ? update(job, last.result(), scheduled) : first(job, scheduled),
@@ -94,6 +95,23 @@ public final class ScheduleParser implements JobSchedules {
 			this.parsed.put(job, last);
 		}
 		return last.result();
+	}
+
+	/** Describes Spring's tasks. All jobs get the same set until the tasks change. */
+	private Set<String> scheduledIn(ConfigurableListableBeanFactory factory) {
+		List<Set<ScheduledTask>> tasks = processors(factory)
+			.map(ScheduledAnnotationBeanPostProcessor::getScheduledTasks)
+			.toList();
+		Listing last = this.listing;
+		if (!last.tasks().equals(tasks)) {
+			last = new Listing(tasks,
+					tasks.stream()
+						.flatMap(Set::stream)
+						.map((task) -> Schedule.describe(task.getTask()))
+						.collect(Collectors.toSet()));
+			this.listing = last;
+		}
+		return last.descriptions();
 	}
 
 	private Declared first(DeclarationSite job, Set<String> scheduled) {
@@ -147,12 +165,24 @@ public final class ScheduleParser implements JobSchedules {
 			.anyMatch((processor) -> processor.getClass() != ScheduledAnnotationBeanPostProcessor.class);
 	}
 
-	private static Stream<ScheduledAnnotationBeanPostProcessor> processors(ConfigurableListableBeanFactory beans) {
+	private Stream<ScheduledAnnotationBeanPostProcessor> processors(ConfigurableListableBeanFactory factory) {
 		// No bean can be created during a shutdown.
-		return Arrays.stream(beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false))
-			.flatMap((name) -> Stream.ofNullable(beans.getSingleton(name)))
+		return processorNames(factory).stream()
+			.flatMap((name) -> Stream.ofNullable(factory.getSingleton(name)))
 			.filter(ScheduledAnnotationBeanPostProcessor.class::isInstance)
 			.map(ScheduledAnnotationBeanPostProcessor.class::cast);
+	}
+
+	private List<String> processorNames(ConfigurableListableBeanFactory factory) {
+		boolean settled = factory.equals(this.beans) && factory.isConfigurationFrozen();
+		List<String> names = settled ? this.processorNames : null;
+		if (names == null) {
+			names = List.of(factory.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false));
+			if (settled) {
+				this.processorNames = names;
+			}
+		}
+		return names;
 	}
 
 	private Optional<List<Task>> parse(DeclarationSite job) {
@@ -187,6 +217,9 @@ public final class ScheduleParser implements JobSchedules {
 		Supplier<ZoneId> ofChild = SingletonSupplier.of(() -> SchedulerZones.ofChild(factoryOf(job), qualifier));
 		return new CronTask(task.getRunnable(), new ZonedTrigger(task.getExpression(),
 				() -> this.beans.equals(factoryOf(job)) ? this.zones.of(qualifier) : ofChild.get()));
+	}
+
+	private record Listing(List<Set<ScheduledTask>> tasks, Set<String> descriptions) {
 	}
 
 	private record Parsed(Declared result, Set<String> scheduled) {
