@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
+import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.call.RowLocks;
 import dev.distributedlock.interceptor.declaration.DeclaredLock;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
@@ -39,10 +40,10 @@ final class IdempotentMethods implements RowLocks {
 
 	private final Supplier<IdempotentCalls> calls;
 
-	private final Map<LockedMethod, Optional<IdempotentMethod>> parsed = new ConcurrentHashMap<>();
+	private final Map<DeclarationSite, Optional<IdempotentMethod>> parsed = new ConcurrentHashMap<>();
 
-	/** Discarded when a bean with further locks is created. */
-	private volatile Map<DeclaredLock, Boolean> replaced = new ConcurrentHashMap<>();
+	/** By lock name. Discarded when a bean with further locks is created. */
+	private volatile Map<String, Boolean> replaced = new ConcurrentHashMap<>();
 
 	IdempotentMethods(LockedMethodSource operations, Supplier<IdempotentCalls> calls) {
 		this.operations = operations;
@@ -69,11 +70,12 @@ final class IdempotentMethods implements RowLocks {
 	Optional<IdempotentMethod> of(LockedMethod operation) {
 		// Not computeIfAbsent: an expression may create a bean, which is then checked
 		// too.
-		Optional<IdempotentMethod> method = this.parsed.get(operation);
+		DeclarationSite site = operation.locks().get(0).declaration();
+		Optional<IdempotentMethod> method = this.parsed.get(site);
 		if (method == null) {
 			method = IdempotentMethod.of(operation, this.operations.strings());
 			method.ifPresent(IdempotentMethod::checkIgnoredPaths);
-			this.parsed.put(operation, method);
+			this.parsed.put(site, method);
 		}
 		return method;
 	}
@@ -81,11 +83,12 @@ final class IdempotentMethods implements RowLocks {
 	/** A row would not exclude an ordinary lock with the same name and key. */
 	@Override
 	public boolean replaces(DeclaredLock lock) {
-		Map<DeclaredLock, Boolean> known = this.replaced;
-		Boolean replaces = known.get(lock);
+		Map<String, Boolean> known = this.replaced;
+		String name = lock.definition().name();
+		Boolean replaces = known.get(name);
 		if (replaces == null) {
-			replaces = isOnlyForResults(lock.definition().name());
-			known.put(lock, replaces);
+			replaces = isOnlyForResults(name);
+			known.put(name, replaces);
 		}
 		return replaces;
 	}

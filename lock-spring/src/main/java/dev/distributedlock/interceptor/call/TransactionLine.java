@@ -88,7 +88,12 @@ final class TransactionLine {
 	}
 
 	private @Nullable LockKey busyKey(Call call) {
-		return call.keys().stream().filter(this.begun::containsKey).findFirst().orElse(null);
+		for (LockKey key : call.keys()) {
+			if (this.begun.containsKey(key)) {
+				return key;
+			}
+		}
+		return null;
 	}
 
 	private void await(Call call, LockKey first, RequestThreads.Lookup lookup) throws InterruptedException {
@@ -190,19 +195,21 @@ final class TransactionLine {
 	 * What a call locks.
 	 *
 	 * @param requests its locks; the call is counted under the name of the first one
+	 * @param keys their keys
 	 * @param waitTime how long it waits for all of them together
 	 * @param maxWaiting how many calls of this JVM may wait, zero for no limit,
 	 * {@code null} for the default limits
 	 * @param waited returns the time since it began to wait, in nanoseconds
 	 */
-	record Call(List<LockRequest> requests, Duration waitTime, @Nullable Integer maxWaiting, LongSupplier waited) {
+	record Call(List<LockRequest> requests, List<LockKey> keys, Duration waitTime, @Nullable Integer maxWaiting,
+			LongSupplier waited) {
+
+		Call(List<LockRequest> requests, Duration waitTime, @Nullable Integer maxWaiting, LongSupplier waited) {
+			this(requests, requests.stream().map(LockRequest::key).toList(), waitTime, maxWaiting, waited);
+		}
 
 		String name() {
 			return this.requests.get(0).name();
-		}
-
-		List<LockKey> keys() {
-			return this.requests.stream().map(LockRequest::key).toList();
 		}
 
 		/** Returns the remaining wait time, at least zero. */

@@ -184,10 +184,12 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 	private Wait startWait(LockedMethod operation, MethodInvocation invocation) {
 		RowLock row = this.rows.get().forCall(operation, invocation).orElse(null);
 		List<DeclaredLock> declared = operation.transactionScoped();
-		List<LockRequest> locks = declared.stream()
-			.filter((lock) -> row == null || !this.rows.get().replaces(lock))
-			.flatMap((lock) -> lock.requestsFor(invocation).stream())
-			.toList();
+		List<LockRequest> locks = new ArrayList<>();
+		for (DeclaredLock lock : declared) {
+			if (row == null || !this.rows.get().replaces(lock)) {
+				locks.addAll(lock.requestsFor(invocation));
+			}
+		}
 		KeyLimit.check(locks, this.settings.get());
 		List<LockRequest> all = new ArrayList<>(locks);
 		if (row != null && !all.contains(row.request())) {

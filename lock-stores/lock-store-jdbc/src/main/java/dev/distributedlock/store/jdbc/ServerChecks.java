@@ -49,11 +49,15 @@ public final class ServerChecks {
 	 * @throws SQLException if the product is not supported
 	 */
 	public static String supportedDialect(Connection connection) throws SQLException {
+		return supported(connection).id();
+	}
+
+	static JdbcDialect supported(Connection connection) throws SQLException {
 		// It accepts the statement, but returns the row without locking it.
 		if (connection.getMetaData().getDatabaseProductVersion().contains("TiDB")) {
 			throw new SQLFeatureNotSupportedException("TiDB does not lock rows with 'for update skip locked'", "0A000");
 		}
-		return JdbcDialect.of(connection).id();
+		return JdbcDialect.of(connection);
 	}
 
 	/**

@@ -121,7 +121,7 @@ public final class TransactionLocks {
 	 * @throws SQLException if the database has no such locks
 	 */
 	public static TransactionLocks unchecked(Connection connection, String table) throws SQLException {
-		return new TransactionLocks(JdbcDialect.of(ServerChecks.supportedDialect(connection)), table);
+		return new TransactionLocks(ServerChecks.supported(connection), table);
 	}
 
 	/**
