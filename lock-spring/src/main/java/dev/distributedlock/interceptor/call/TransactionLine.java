@@ -54,7 +54,7 @@ final class TransactionLine {
 	private final Map<LockKey, Condition> lines = new HashMap<>();
 
 	/** The call that has a transaction with this key, or is about to begin it. */
-	private final Map<LockKey, Call> begun = new HashMap<>();
+	private final Map<LockKey, Entry> begun = new HashMap<>();
 
 	/** The number of waiting calls by lock name. */
 	private final Map<String, Integer> waiting = new HashMap<>();
@@ -69,7 +69,7 @@ final class TransactionLine {
 	 * Waits until no other call has one of its keys, or its wait time has elapsed.
 	 * @return {@code false} if another call still has one
 	 */
-	boolean enter(Call call) throws InterruptedException {
+	boolean enter(Entry call) throws InterruptedException {
 		// May create a bean, which must not happen under the lock.
 		RequestThreads.Lookup lookup = this.servers.get();
 		this.access.lockInterruptibly();
@@ -87,7 +87,7 @@ final class TransactionLine {
 		}
 	}
 
-	private @Nullable LockKey busyKey(Call call) {
+	private @Nullable LockKey busyKey(Entry call) {
 		for (LockKey key : call.keys()) {
 			if (this.begun.containsKey(key)) {
 				return key;
@@ -96,7 +96,7 @@ final class TransactionLine {
 		return null;
 	}
 
-	private void await(Call call, LockKey first, RequestThreads.Lookup lookup) throws InterruptedException {
+	private void await(Entry call, LockKey first, RequestThreads.Lookup lookup) throws InterruptedException {
 		String name = call.name();
 		Runnable leaveServer = admit(call, first, lookup.of(Thread.currentThread()));
 		this.waiting.merge(name, 1, Integer::sum);
@@ -116,7 +116,7 @@ final class TransactionLine {
 	}
 
 	/** Applies the limits on waiting callers. Returns the action that ends the wait. */
-	private Runnable admit(Call call, LockKey busy, @Nullable RequestThreads server) {
+	private Runnable admit(Entry call, LockKey busy, @Nullable RequestThreads server) {
 		String name = call.name();
 		Integer max = call.maxWaiting;
 		if (max != null && max != 0 && this.waiting.getOrDefault(name, 0) >= max) {
@@ -140,7 +140,7 @@ final class TransactionLine {
 
 	// The loop is in the caller, because the next wait may be for another key.
 	@SuppressWarnings("WaitNotInLoop")
-	private long awaitRelease(Call call, LockKey key, long nanos) throws InterruptedException {
+	private long awaitRelease(Entry call, LockKey key, long nanos) throws InterruptedException {
 		Condition line = this.lines.computeIfAbsent(key, (missing) -> this.access.newCondition());
 		try {
 			return line.awaitNanos(nanos);
@@ -168,12 +168,12 @@ final class TransactionLine {
 	 * Records that the database has granted the locks to this call, and therefore to no
 	 * other.
 	 */
-	void locked(Call call) {
+	void locked(Entry call) {
 		change(call, (key) -> this.begun.put(key, call));
 	}
 
 	/** Lets other calls proceed after a call's transaction has ended. */
-	void leave(Call call) {
+	void leave(Entry call) {
 		change(call, (key) -> {
 			if (this.begun.remove(key, call)) {
 				wakeIfFree(key);
@@ -181,7 +181,7 @@ final class TransactionLine {
 		});
 	}
 
-	private void change(Call call, Consumer<LockKey> change) {
+	private void change(Entry call, Consumer<LockKey> change) {
 		this.access.lock();
 		try {
 			call.keys().forEach(change);
@@ -201,10 +201,10 @@ final class TransactionLine {
 	 * {@code null} for the default limits
 	 * @param waited returns the time since it began to wait, in nanoseconds
 	 */
-	record Call(List<LockRequest> requests, List<LockKey> keys, Duration waitTime, @Nullable Integer maxWaiting,
+	record Entry(List<LockRequest> requests, List<LockKey> keys, Duration waitTime, @Nullable Integer maxWaiting,
 			LongSupplier waited) {
 
-		Call(List<LockRequest> requests, Duration waitTime, @Nullable Integer maxWaiting, LongSupplier waited) {
+		Entry(List<LockRequest> requests, Duration waitTime, @Nullable Integer maxWaiting, LongSupplier waited) {
 			this(requests, requests.stream().map(LockRequest::key).toList(), waitTime, maxWaiting, waited);
 		}
 

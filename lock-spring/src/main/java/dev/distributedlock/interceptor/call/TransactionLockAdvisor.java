@@ -36,7 +36,7 @@ import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.interceptor.call.RowLocks.RowLock;
-import dev.distributedlock.interceptor.call.TransactionLine.Call;
+import dev.distributedlock.interceptor.call.TransactionLine.Entry;
 import dev.distributedlock.interceptor.declaration.DeclaredLock;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
@@ -68,7 +68,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 
 	private static final long serialVersionUID = 1L;
 
-	private static final String CALL = Call.class.getName();
+	private static final String CALL = Entry.class.getName();
 
 	private final transient LockedMethodSource operations;
 
@@ -147,7 +147,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 
 	private @Nullable Object waitAndProceed(LockedMethod operation, MethodInvocation invocation) throws Throwable {
 		Wait wait = startWait(operation, invocation);
-		Call call = wait.call;
+		Entry call = wait.call;
 		try {
 			wait.contended = wait.inLine && !this.line.enter(call);
 		}
@@ -196,7 +196,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 			// The first annotation gives the call its name and its limit of waiters.
 			all.add(this.rows.get().replaces(declared.get(0)) ? 0 : all.size(), row.request());
 		}
-		Call call = call(all);
+		Entry call = call(all);
 		// The first call in the line may be waiting for the caller's transaction to end.
 		boolean inLine = !TransactionSynchronizationManager.isActualTransactionActive();
 		if (inLine) {
@@ -250,7 +250,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 		return failure;
 	}
 
-	private Call call(List<LockRequest> requests) {
+	private Entry call(List<LockRequest> requests) {
 		List<LockOptions> options = requests.stream()
 			.map((request) -> this.settings.get().resolve(request.name(), request.options()))
 			.toList();
@@ -259,11 +259,11 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 			.min(Comparator.naturalOrder())
 			.orElseThrow();
 		long start = this.nanos.getAsLong();
-		return new Call(requests, wait, options.get(0).maxWaiting(), () -> this.nanos.getAsLong() - start);
+		return new Entry(requests, wait, options.get(0).maxWaiting(), () -> this.nanos.getAsLong() - start);
 	}
 
 	private void lock(Wait wait, MethodInvocation invocation) {
-		Call call = wait.call;
+		Entry call = wait.call;
 		List<LockKey> keys = wait.locks.stream().map(LockRequest::key).toList();
 		try {
 			wait.pending = wait.locks;
@@ -283,7 +283,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 		}
 	}
 
-	private LockInterruptedException interrupted(Call call, InterruptedException cause) {
+	private LockInterruptedException interrupted(Entry call, InterruptedException cause) {
 		Thread.currentThread().interrupt();
 		return new LockInterruptedException("Interrupted while waiting in a transaction for "
 				+ describe(call.requests()) + ", which was not acquired", cause, call.name());
@@ -300,7 +300,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 	 */
 	private static final class Wait {
 
-		private final Call call;
+		private final Entry call;
 
 		/** Its locks other than the row. */
 		private final List<LockRequest> locks;
@@ -324,7 +324,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 		/** When the current attempt began, in nanoseconds since the call. */
 		private long attemptBegan;
 
-		Wait(Call call, List<LockRequest> locks, @Nullable RowLock row, boolean inLine,
+		Wait(Entry call, List<LockRequest> locks, @Nullable RowLock row, boolean inLine,
 				@Nullable Consumer<@Nullable Throwable> span) {
 			this.call = call;
 			this.locks = locks;

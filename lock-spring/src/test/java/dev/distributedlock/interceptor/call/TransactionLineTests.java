@@ -21,7 +21,7 @@ import java.util.concurrent.FutureTask;
 
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.TooManyWaitersException;
-import dev.distributedlock.interceptor.call.TransactionLine.Call;
+import dev.distributedlock.interceptor.call.TransactionLine.Entry;
 import dev.distributedlock.internal.hook.RequestThreads;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -40,8 +40,8 @@ class TransactionLineTests {
 
 	@Test
 	void callThatStillNeedsAnotherKeyPassesItsTurn() throws InterruptedException {
-		Call first = call("a");
-		Call second = call("b");
+		Entry first = call("a");
+		Entry second = call("b");
 		this.line.enter(first);
 		this.line.enter(second);
 		FutureTask<Void> both = waiting(call("a", "b"));
@@ -57,9 +57,9 @@ class TransactionLineTests {
 	void waitingCallOccupiesARequestThreadOnlyUntilItsWaitEnds() throws InterruptedException {
 		RequestThreads server = new RequestThreads(4);
 		TransactionLine line = new TransactionLine(() -> (thread) -> server);
-		Call holder = call("a");
+		Entry holder = call("a");
 		line.enter(holder);
-		Call impatient = new Call(holder.requests(), Duration.ofNanos(1), null, () -> 0);
+		Entry impatient = new Entry(holder.requests(), Duration.ofNanos(1), null, () -> 0);
 		for (int i = 0; i < 10; i++) {
 			line.enter(impatient);
 		}
@@ -69,12 +69,12 @@ class TransactionLineTests {
 		assertThatExceptionOfType(TooManyWaitersException.class).isThrownBy(() -> line.enter(impatient));
 	}
 
-	private static Call call(String... keys) {
-		return new Call(Arrays.stream(keys).map((key) -> LockRequest.of("stock", key)).toList(), Duration.ofHours(1),
+	private static Entry call(String... keys) {
+		return new Entry(Arrays.stream(keys).map((key) -> LockRequest.of("stock", key)).toList(), Duration.ofHours(1),
 				null, () -> 0);
 	}
 
-	private FutureTask<Void> waiting(Call call) {
+	private FutureTask<Void> waiting(Entry call) {
 		FutureTask<Void> task = new FutureTask<>(() -> {
 			this.line.enter(call);
 			this.line.leave(call);
