@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 import dev.distributedlock.Deadlock;
@@ -88,8 +87,6 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 
 	private final StoreGateway gateway;
 
-	private final LongSupplier clock;
-
 	private final Engine engine;
 
 	private final LockTable locks;
@@ -124,7 +121,6 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 		EventDispatcher listeners = new EventDispatcher(all.toList(),
 				new EventQueue((this.time == this.timer) ? this.eventThread : this.time), threads);
 		this.gateway = new StoreGateway(builder.store, builder.storeName, this.time, timeout, rejections, listeners);
-		this.clock = this.gateway.gate()::nanos;
 		HandOver handOver = new HandOver(builder.maxPasses, builder.maxPassTime, builder.asynchronousRelease);
 		Policy policy = new Policy(builder.instance, handOver, TimedWaits.nanos(timeout), this.gateway.traits(),
 				this.time::jitter, builder.mdc ? builder.keys : null);
@@ -186,7 +182,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 
 	/** Takes over the arguments that have passed a decorator, if there is one. */
 	private DecoratedRegistry.Arguments forwarded() {
-		return DecoratedRegistry.arrive(this.settings, this.clock);
+		return DecoratedRegistry.arrive(this.settings, this.gateway.gate()::nanos);
 	}
 
 	/**
@@ -198,7 +194,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 	public LockSequence sequence(List<LockRequest> requests) {
 		KeyLimit.check(requests, this.settings);
 		boolean oneSpan = this.tracer != LockTracer.NONE && requests.size() > 1;
-		return new LockSequence(new Source(oneSpan), requests).limitedBy(this.settings, this.clock)
+		return new LockSequence(new Source(oneSpan), requests).limitedBy(this.settings, this.gateway.gate()::nanos)
 			.batchedBy(this.acquirer)
 			.tracedBy(oneSpan ? this.tracer : LockTracer.NONE);
 	}

@@ -68,7 +68,7 @@ final class Reentry {
 
 	/** Returns a lease for the current thread, or {@code null} if the call must wait. */
 	@Nullable DefaultLockLease reenter(ResolvedRequest call, LeaseAccess access) {
-		if (access == LeaseAccess.NONE) {
+		if (access.isEmpty()) {
 			return null;
 		}
 		DefaultLockLease enclosing = enclosing(call, access);
@@ -85,7 +85,7 @@ final class Reentry {
 
 	/** Returns a lease without a thread, or {@code null} if the call must wait. */
 	@Nullable CompletionStage<LockLease> reenterAsync(ResolvedRequest call, LeaseAccess access) {
-		if (access == LeaseAccess.NONE) {
+		if (access.isEmpty()) {
 			return null;
 		}
 		DefaultLockLease enclosing = enclosing(call, access);
@@ -159,7 +159,7 @@ final class Reentry {
 	/** Lets a waiter have a turn in a kept section, whenever one becomes free. */
 	void awaitTurn(Waiter waiter) {
 		LeaseAccess access = waiter.access;
-		if (access == LeaseAccess.NONE || !waiter.isInLine()) {
+		if (access.isEmpty() || !waiter.isInLine()) {
 			return;
 		}
 		TurnWaiter successor = new TurnWaiter(waiter);

@@ -183,7 +183,7 @@ class BatchTests {
 				assertThat(LockContext.leases()).hasSize(6).startsWith(leases.all().get(4));
 			}
 			try (LockLeases leases = granted(
-					this.locks.sequence(requests).acquireFor(Registries.asyncMethod(requests), Runnable::run))) {
+					this.locks.sequence(requests).acquireFor(Registries.asyncMethod(requests)))) {
 				assertThat(leases.all().get(2).token()).isEqualTo(outer.token());
 			}
 		}

@@ -63,9 +63,4 @@ final class TransactionChain implements CallTransaction {
 		return this.transactions.stream().flatMap((locks) -> locks.leases().stream()).toList();
 	}
 
-	@Override
-	public boolean hasLeases() {
-		return this.transactions.stream().anyMatch((locks) -> locks.first() != null);
-	}
-
 }

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.distributedlock.LockBusyException;
@@ -44,8 +43,6 @@ final class AsyncLockSequence {
 
 	private final LockBatches batches;
 
-	private final Executor user;
-
 	private final Call call;
 
 	/**
@@ -61,16 +58,15 @@ final class AsyncLockSequence {
 	/** The number of steps that were requested and have not returned. */
 	private final AtomicInteger steps = new AtomicInteger();
 
-	AsyncLockSequence(LockSequence sequence, Call call, Executor user) {
+	AsyncLockSequence(LockSequence sequence, Call call) {
 		this.sequence = sequence;
 		this.call = call;
 		int locks = sequence.requests().size();
 		this.batches = (locks > 1) ? sequence.batches(call) : LockBatches.NONE;
 		// Deadlock detection reads them on another thread.
 		this.leases = Collections.synchronizedList(new ArrayList<>(locks));
-		call.acquiresInto(this.leases);
+		call.acquired = this.leases;
 		this.acquired = new LeaseGroup(this.leases);
-		this.user = user;
 		this.result = sequence.startResult();
 	}
 
@@ -90,7 +86,7 @@ final class AsyncLockSequence {
 				takeNextStep();
 			}
 			// Nothing else would release the locks or complete the result.
-			catch (RuntimeException | Error ex) {
+			catch (Throwable ex) {
 				fail(ex);
 			}
 		}
@@ -107,7 +103,7 @@ final class AsyncLockSequence {
 		if (this.batches != LockBatches.NONE && this.batches.acquireAsync(this.leases, this.result, this::stepEnded)) {
 			return;
 		}
-		CompletionStage<LockLease> attempt = attempt(request, left);
+		CompletionStage<LockLease> attempt = this.sequence.send(request, left, this.call);
 		try {
 			CompletionStage<LeaseGroup> cancellation = this.result;
 			cancellation.whenComplete((held, failure) -> attempt.toCompletableFuture().cancel(true));
@@ -148,7 +144,7 @@ final class AsyncLockSequence {
 		});
 	}
 
-	/** The executor may run this late, so the leases are checked again. */
+	/** The first lease may have expired by the time the last lock is granted. */
 	private void use() {
 		LockBusyException lost = this.acquired.lostBeforeUse();
 		if (lost != null) {
@@ -169,39 +165,18 @@ final class AsyncLockSequence {
 		next();
 	}
 
+	/** Runs a step that completes the result, and so runs code of the caller. */
 	private void handOver(Runnable step) {
-		Runnable safe = () -> {
-			try {
-				step.run();
-			}
-			catch (RuntimeException | Error ex) {
-				notHandedOver(ex);
-			}
-		};
 		try {
-			this.user.execute(safe);
+			step.run();
 		}
-		// The executor may be full or shut down, for example.
-		catch (Throwable ex) {
-			notHandedOver(ex);
-		}
-	}
-
-	private void notHandedOver(Throwable failure) {
-		// Completing the result runs the caller's actions, and can throw if one of them
-		// fails. The caller has the locks then, and other actions may use them.
-		boolean completed = this.result.isDone() && !this.result.isCompletedExceptionally();
-		if (!completed || this.result.join() != this.acquired) {
-			releaseUnused(failure, () -> this.result.completeExceptionally(failure));
-		}
-	}
-
-	private CompletionStage<LockLease> attempt(LockRequest request, @Nullable Duration left) {
-		try {
-			return this.sequence.send(request, left, this.call);
-		}
-		catch (Throwable ex) {
-			return CompletableFuture.failedFuture(ex);
+		catch (RuntimeException | Error failure) {
+			// Completing the result can throw if one of the caller's actions fails. The
+			// caller has the locks then, and other actions may use them.
+			boolean completed = this.result.isDone() && !this.result.isCompletedExceptionally();
+			if (!completed || this.result.join() != this.acquired) {
+				releaseUnused(failure, () -> this.result.completeExceptionally(failure));
+			}
 		}
 	}
 

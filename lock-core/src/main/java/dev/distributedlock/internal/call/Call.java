@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -30,7 +31,6 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.internal.call.CallParts.Part;
 import dev.distributedlock.internal.concurrent.Futures;
 import dev.distributedlock.internal.concurrent.Timeline;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +67,7 @@ public final class Call {
 
 	private final Kind kind;
 
-	private final Enclosing parent;
+	final Enclosing parent;
 
 	private final CallTransaction transaction;
 
@@ -77,16 +77,30 @@ public final class Call {
 	/** Lists the leases of the caller's thread that stay held during the wait. */
 	private final @Nullable Supplier<List<LockLease>> heldByThread;
 
-	/** The leases that it has acquired so far, if it requests several locks. */
-	private volatile List<LockLease> acquired = List.of();
+	/** The thread-safe list to which its sequence adds the leases that it acquires. */
+	volatile List<LockLease> acquired = List.of();
 
-	private volatile State state = State.WAITING;
+	private final AtomicReference<State> state = new AtomicReference<>(State.WAITING);
 
-	private volatile @Nullable Work work;
+	/**
+	 * Its own leases, innermost first. This and the next three fields are set when it
+	 * begins.
+	 */
+	volatile List<LockLease> own = List.of();
+
+	private volatile Enclosing forNested = Enclosing.NONE;
+
+	private volatile @Nullable CallParts parts;
+
+	private volatile Runnable leaveParent = Timeline.NO_TASK;
 
 	private volatile BooleanSupplier callerHasLeft = () -> false;
 
-	private volatile @Nullable BooleanSupplier unconfinedLoop;
+	/**
+	 * Whether the current thread runs unconfined coroutines; {@code null} outside a
+	 * coroutine.
+	 */
+	volatile @Nullable BooleanSupplier unconfinedLoop;
 
 	private Call(Kind kind, List<LockRequest> requests, Enclosing parent, CallTransaction transaction) {
 		this.kind = kind;
@@ -171,13 +185,13 @@ public final class Call {
 	}
 
 	/**
-	 * Returns whether leases stay held while the call waits, so that it can be part of a
-	 * deadlock. The cost does not grow with their number.
+	 * Returns whether leases may stay held while the call waits, so that it can be part
+	 * of a deadlock. The cost does not grow with their number.
 	 * @return {@code true} if {@link #held()} may have any
 	 */
 	public boolean holdsAny() {
 		return this.heldByThread != null || !this.parent.leases().isEmpty() || !this.acquired.isEmpty()
-				|| this.transaction.hasLeases();
+				|| this.transaction != CallTransaction.NONE;
 	}
 
 	/**
@@ -200,15 +214,6 @@ public final class Call {
 		return this.kind == Kind.CANDIDATE;
 	}
 
-	Enclosing parent() {
-		return this.parent;
-	}
-
-	/** Names the thread-safe list to which the leases of the call are added. */
-	void acquiresInto(List<LockLease> leases) {
-		this.acquired = leases;
-	}
-
 	/**
 	 * Begins the work, which must then be {@linkplain #end ended}.
 	 * @param own the leases of the call, innermost first
@@ -217,18 +222,21 @@ public final class Call {
 	public boolean begin(List<LockLease> own) {
 		List<LockLease> all = new ArrayList<>(own);
 		all.addAll(this.parent.leases());
+		this.own = own;
+		this.forNested = new Enclosing(List.copyOf(all), this);
+		this.parts = new CallParts(own.get(0), this::isCanceled);
 		Call outer = this.parent.call();
-		// Added before the state changes, so that a parent that is canceled afterwards
-		// waits for this call.
-		Part ofParent = (outer != null) ? outer.parts().add(this::isAbandoned) : null;
-		this.unconfinedLoop = (outer != null) ? outer.unconfinedLoop : null;
-		this.work = new Work(own, new Enclosing(List.copyOf(all), this), new CallParts(own.get(0), this::isCanceled),
-				ofParent);
-		if (leaveWaiting(State.RUNNING)) {
-			return true;
+		if (outer != null) {
+			this.unconfinedLoop = outer.unconfinedLoop;
+			// Added before the state changes, so that a parent that is canceled
+			// afterwards
+			// waits for this call.
+			this.leaveParent = outer.parts().add(this::isAbandoned)::end;
 		}
-		work().leaveParent();
-		return false;
+		if (!this.state.compareAndSet(State.WAITING, State.RUNNING)) {
+			this.leaveParent.run();
+		}
+		return hasBegun();
 	}
 
 	/**
@@ -236,7 +244,7 @@ public final class Call {
 	 * @return whether the caller must release any locks that are granted
 	 */
 	public boolean withdraw() {
-		return leaveWaiting(State.WITHDRAWN);
+		return this.state.compareAndSet(State.WAITING, State.WITHDRAWN);
 	}
 
 	/** Records that the caller has stopped waiting, although the work continues. */
@@ -265,28 +273,17 @@ public final class Call {
 		advance(State.LOST);
 	}
 
-	private synchronized boolean leaveWaiting(State next) {
-		boolean waiting = this.state == State.WAITING;
-		if (waiting) {
-			this.state = next;
-		}
-		return waiting;
-	}
-
-	private synchronized void advance(State next) {
-		if (!hasBegun()) {
-			return;
-		}
-		if (!has(next)) {
-			this.state = next;
-		}
-		if (next != State.ABANDONED) {
-			parts().cutShort();
+	private void advance(State next) {
+		if (hasBegun()) {
+			this.state.updateAndGet((known) -> (known.compareTo(next) < 0) ? next : known);
+			if (next != State.ABANDONED) {
+				parts().cutShort();
+			}
 		}
 	}
 
 	private boolean has(State reached) {
-		return this.state.compareTo(reached) >= 0;
+		return this.state.get().compareTo(reached) >= 0;
 	}
 
 	/**
@@ -316,21 +313,17 @@ public final class Call {
 	 * and exceptionally if a lock has been lost
 	 */
 	public CompletionStage<Void> end(Supplier<CompletionStage<Void>> release) {
-		if (!hasBegun()) {
-			return release.get();
-		}
 		abandon();
-		Work ended = work();
-		if (!ended.parts.close()) {
-			ended.leaveParent();
+		if (!hasBegun() || !parts().close()) {
+			this.leaveParent.run();
 			return release.get();
 		}
 		CompletableFuture<Void> result = new CompletableFuture<>();
 		Runnable stopDelay = has(State.LOST) ? Timeline.NO_TASK
-				: LeaseThreads.of(ended.own.get(0)).schedule(RESULT_DELAY, () -> reportLoss(result));
-		ended.parts.afterAwaited(() -> {
+				: LeaseThreads.of(this.own.get(0)).schedule(RESULT_DELAY, () -> reportLoss(result));
+		parts().afterAwaited(() -> {
 			stopDelay.run();
-			ended.leaveParent();
+			this.leaveParent.run();
 			release.get().whenComplete((done, failure) -> {
 				if (failure != null) {
 					result.completeExceptionally(Futures.unwrapCompletion(failure));
@@ -343,7 +336,7 @@ public final class Call {
 
 	private void reportLoss(CompletableFuture<Void> result) {
 		try {
-			ownLeases().forEach(LockLosses::ensureNotLost);
+			this.own.forEach(LockLosses::ensureNotLost);
 			result.complete(null);
 		}
 		catch (RuntimeException ex) {
@@ -356,7 +349,7 @@ public final class Call {
 	 * @return this call, with its own leases and those of its parent
 	 */
 	public Enclosing forNested() {
-		return work().forNested;
+		return this.forNested;
 	}
 
 	/**
@@ -364,15 +357,7 @@ public final class Call {
 	 * @return the parts
 	 */
 	public CallParts parts() {
-		return work().parts;
-	}
-
-	List<LockLease> ownLeases() {
-		return work().own;
-	}
-
-	private Work work() {
-		return Objects.requireNonNull(this.work, "The call has not begun");
+		return Objects.requireNonNull(this.parts, "The call has not begun");
 	}
 
 	/**
@@ -381,10 +366,6 @@ public final class Call {
 	 */
 	public void runsAsCoroutine(BooleanSupplier unconfinedLoop) {
 		this.unconfinedLoop = unconfinedLoop;
-	}
-
-	@Nullable BooleanSupplier unconfinedLoop() {
-		return this.unconfinedLoop;
 	}
 
 	/** The kinds of caller. {@link LeaseAccess} says which leases each one may use. */
@@ -397,17 +378,6 @@ public final class Call {
 	private enum State {
 
 		WAITING, WITHDRAWN, RUNNING, ABANDONED, CANCELED, LOST
-
-	}
-
-	/** What a call has once it has begun. */
-	private record Work(List<LockLease> own, Enclosing forNested, CallParts parts, @Nullable Part ofParent) {
-
-		void leaveParent() {
-			if (this.ofParent != null) {
-				this.ofParent.end();
-			}
-		}
 
 	}
 

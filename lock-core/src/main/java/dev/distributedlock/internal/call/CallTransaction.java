@@ -48,12 +48,4 @@ public interface CallTransaction {
 		return leases().stream().filter((lease) -> lease.key().equals(key)).toList();
 	}
 
-	/**
-	 * Returns whether there are any leases.
-	 * @return {@code true} if there are
-	 */
-	default boolean hasLeases() {
-		return !leases().isEmpty();
-	}
-
 }

@@ -57,7 +57,7 @@ public final class DecoratedRegistry implements LockSource {
 	@Override
 	public CompletionStage<LockLease> acquireAsync(LockRequest request, @Nullable Duration waitLimit, Call call) {
 		// A decorator may change the key, or look at the LockContext.
-		try (LockContext.Scope scope = CallContext.attachAll(call.parent().leases())) {
+		try (LockContext.Scope scope = CallContext.attachAll(call.parent.leases())) {
 			return forward(new Arguments(call, this.sequence, null), () -> (waitLimit != null)
 					? this.registry.acquireAsync(request, waitLimit) : this.registry.acquireAsync(request));
 		}

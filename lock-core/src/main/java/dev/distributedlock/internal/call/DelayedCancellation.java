@@ -47,8 +47,8 @@ public final class DelayedCancellation {
 	public static void schedule(Call call, CompletionStage<?> end, Runnable cancel) {
 		CompletableFuture<Void> due = new CompletableFuture<>();
 		var ignored = due.thenRun(cancel);
-		Runnable stopTimer = LeaseThreads.of(call.ownLeases().get(0)).schedule(DELAY, () -> due.complete(null));
-		for (LockLease lease : call.ownLeases()) {
+		Runnable stopTimer = LeaseThreads.of(call.own.get(0)).schedule(DELAY, () -> due.complete(null));
+		for (LockLease lease : call.own) {
 			try {
 				lease.onLost((loss) -> due.complete(null));
 			}

@@ -59,14 +59,14 @@ sealed interface Frame {
 
 		@Override
 		public @Nullable BooleanSupplier unconfinedLoop() {
-			return this.call.unconfinedLoop();
+			return this.call.unconfinedLoop;
 		}
 
 		// The method may collect a Flow in the unconfined loop, which must see this
 		// call's leases.
 		@Override
 		public int leasesOfLoop() {
-			return this.call.ownLeases().size();
+			return this.call.own.size();
 		}
 
 	}

@@ -16,7 +16,6 @@
 package dev.distributedlock.internal.call;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -32,6 +31,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The leases that a {@link Call} may use for one key, instead of a new grant. It is
  * determined on the caller's thread, and stays true if the call continues on another one.
+ *
+ * @param shared the leases that it shares while their calls are running, innermost first
+ * @param ofThreadTransaction the leases of its thread's transaction
+ * @param transaction its reactive transaction, which may get the lock later
+ * @param ownHolder the holder that it would wait for although that runs its code, if
+ * there is one
  */
 /*-
  * where the lease is                  blocking call, locked method   detached call
@@ -46,26 +51,11 @@ import org.jspecify.annotations.Nullable;
  * A lease can be shared only while its call is running. If a transaction keeps it after that,
  * whoever has inherited it waits for a turn, too. The engine's Reentry makes these checks.
  */
-public final class LeaseAccess {
+public record LeaseAccess(List<Shared> shared, List<LockLease> ofThreadTransaction, CallTransaction transaction,
+		@Nullable OwnHolder ownHolder) {
 
 	/** The call needs a grant of its own. */
 	public static final LeaseAccess NONE = new LeaseAccess(List.of(), List.of(), CallTransaction.NONE, null);
-
-	private final List<Shared> shared;
-
-	private final List<LockLease> ofThreadTransaction;
-
-	private final CallTransaction transaction;
-
-	private final @Nullable OwnHolder ownHolder;
-
-	private LeaseAccess(List<Shared> shared, List<LockLease> ofThreadTransaction, CallTransaction transaction,
-			@Nullable OwnHolder ownHolder) {
-		this.shared = shared;
-		this.ofThreadTransaction = ofThreadTransaction;
-		this.transaction = transaction;
-		this.ownHolder = ownHolder;
-	}
 
 	/** Determines the access for each request of a call on the current thread. */
 	static Map<LockKey, LeaseAccess> forAll(List<LockRequest> requests, Kind kind, List<LockLease> ofParent,
@@ -75,12 +65,10 @@ public final class LeaseAccess {
 		}
 		Map<LockKey, List<LockLease>> inherited = ofParent.isEmpty() ? Map.of()
 				: ofParent.stream().collect(Collectors.groupingBy(LockLease::key));
-		Map<LockKey, LeaseAccess> access = new HashMap<>();
-		for (LockRequest request : requests) {
-			LockKey key = request.key();
-			access.put(key, of(key, kind, inherited.getOrDefault(key, List.of()), transaction));
-		}
-		return access;
+		return requests.stream()
+			.map(LockRequest::key)
+			.collect(Collectors.toMap((key) -> key,
+					(key) -> of(key, kind, inherited.getOrDefault(key, List.of()), transaction)));
 	}
 
 	/**
@@ -121,14 +109,6 @@ public final class LeaseAccess {
 	}
 
 	/**
-	 * Returns the leases that the call shares while their own calls are running.
-	 * @return the leases, innermost first
-	 */
-	public List<Shared> shared() {
-		return this.shared;
-	}
-
-	/**
 	 * Returns the leases under which the call may have a turn now.
 	 * @param key the requested key
 	 * @return those of its reactive transaction, and the {@link #inheritedForTurns()}
@@ -155,19 +135,11 @@ public final class LeaseAccess {
 	}
 
 	/**
-	 * Returns the reactive transaction of the call, which may get the lock later.
-	 * @return the transaction
+	 * Returns whether the call is unrelated to all holders.
+	 * @return {@code true} if it needs a grant of its own
 	 */
-	public CallTransaction transaction() {
-		return this.transaction;
-	}
-
-	/**
-	 * Returns the holder that the call would wait for, although it runs the call's code.
-	 * @return the holder, or {@code null} if there is none
-	 */
-	public @Nullable OwnHolder ownHolder() {
-		return this.ownHolder;
+	public boolean isEmpty() {
+		return NONE.equals(this);
 	}
 
 	/**
@@ -198,7 +170,7 @@ public final class LeaseAccess {
 	 * @return {@code false} if it is shared or a turn
 	 */
 	public boolean isNewGrant(LockLease granted) {
-		return this == NONE || all(granted.key()).stream().noneMatch((known) -> isSameGrant(known, granted));
+		return isEmpty() || all(granted.key()).stream().noneMatch((known) -> isSameGrant(known, granted));
 	}
 
 	private static boolean isSameGrant(LockLease one, LockLease other) {

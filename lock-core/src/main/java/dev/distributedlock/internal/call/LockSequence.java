@@ -27,7 +27,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 import dev.distributedlock.DistributedLockException;
@@ -266,21 +265,18 @@ public final class LockSequence {
 	// The same future must be returned, because canceling it ends the wait.
 	@SuppressWarnings("unchecked")
 	public CompletableFuture<LockLeases> acquireAsync() {
-		CompletableFuture<? extends LockLeases> result = acquireFor(Call.detached(this.requests, Enclosing.NONE),
-				Runnable::run);
+		CompletableFuture<? extends LockLeases> result = acquireFor(Call.detached(this.requests, Enclosing.NONE));
 		return (CompletableFuture<LockLeases>) result;
 	}
 
 	/**
 	 * Acquires all locks for a call, without blocking a thread.
 	 * @param call the call
-	 * @param user completes the future, and so runs the code that uses the locks; they
-	 * are valid at that moment
 	 * @return a future with the outcome of {@link #acquire()}; canceling it ends the wait
 	 * and releases the locks that were already granted
 	 */
-	public CompletableFuture<LeaseGroup> acquireFor(Call call, Executor user) {
-		return new AsyncLockSequence(this, call, user).start();
+	public CompletableFuture<LeaseGroup> acquireFor(Call call) {
+		return new AsyncLockSequence(this, call).start();
 	}
 
 	/**

@@ -44,7 +44,7 @@ final class LocksOfSubscription {
 	/** Requests the locks of a call. */
 	LocksOfSubscription(LockSequence sequence, Call call) {
 		this.call = call;
-		this.acquisition = sequence.acquireFor(call, Runnable::run);
+		this.acquisition = sequence.acquireFor(call);
 	}
 
 	/**

@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -209,8 +208,8 @@ class LockSequenceTests {
 		assertThatExceptionOfType(OutOfMemoryError.class)
 			.isThrownBy(() -> new LockTemplate(registry).execute(C, (lease) -> lease));
 		assertThat(this.locks.releases()).containsExactly(B.key(), A.key(), C.key());
-		assertThat(new LockSequence(registry, List.of(A)).acquireFor(
-				Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE), (task) -> new Thread(task).start()))
+		assertThat(new LockSequence(registry, List.of(A))
+			.acquireFor(Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE)))
 			.failsWithin(10, TimeUnit.SECONDS)
 			.withThrowableThat()
 			.withCauseInstanceOf(OutOfMemoryError.class);
@@ -232,10 +231,8 @@ class LockSequenceTests {
 		AtomicReference<CompletableFuture<LeaseGroup>> result = new AtomicReference<>();
 		CompletableFuture<LockLease> late = new CompletableFuture<>();
 		result.set(new LockSequence(new Registry((request) -> late), List.of(A))
-			.acquireFor(Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE), (task) -> {
-				result.get().complete(new LeaseGroup(List.of()));
-				throw new RejectedExecutionException("planned by test");
-			}));
+			.acquireFor(Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE)));
+		result.get().complete(new LeaseGroup(List.of()));
 		late.complete(this.locks.acquire(A));
 		assertThat(this.locks.releases()).containsExactly(A.key());
 	}
@@ -249,9 +246,7 @@ class LockSequenceTests {
 			return CompletableFuture.completedFuture(endingOnce(this.locks.acquire(request)));
 		});
 		CompletableFuture<LeaseGroup> result = new LockSequence(registry, List.of(A, B))
-			.acquireFor(Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE), (task) -> {
-				throw new RejectedExecutionException("planned by test");
-			});
+			.acquireFor(Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE));
 		assertThat(result).failsWithin(10, TimeUnit.SECONDS);
 		assertThat(this.locks.releases()).containsExactly(A.key());
 	}
@@ -302,9 +297,9 @@ class LockSequenceTests {
 		Registry registry = new Registry((request) -> CompletableFuture.completedFuture(this.locks.acquire(request)));
 		LockSequence sequence = new LockSequence(registry, List.of(A.waitTime(Duration.ofSeconds(5))))
 			.limitedBy(DEFAULTS, clock::get);
-		sequence.acquireFor(Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE), Runnable::run).join();
+		sequence.acquireFor(Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE)).join();
 		clock.addAndGet(Duration.ofSeconds(3).toNanos());
-		sequence.acquireFor(Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE), Runnable::run).join();
+		sequence.acquireFor(Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE)).join();
 		assertThat(this.locks.requests()).extracting((request) -> request.options().waitTime())
 			.containsExactly(Duration.ofSeconds(5), Duration.ofSeconds(2));
 	}
@@ -323,7 +318,7 @@ class LockSequenceTests {
 		assertThat(this.locks.requests()).extracting((request) -> request.options().waitTime())
 			.containsExactly(Duration.ofSeconds(5), Duration.ofSeconds(2), Duration.ZERO);
 		new LockSequence(registry, requests).limitedBy(DEFAULTS, clock::get)
-			.acquireFor(Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE), Runnable::run)
+			.acquireFor(Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE))
 			.join();
 		assertThat(this.locks.requests().subList(3, 6)).extracting((request) -> request.options().waitTime())
 			.containsExactly(Duration.ofSeconds(5), Duration.ofSeconds(2), Duration.ZERO);
@@ -356,7 +351,7 @@ class LockSequenceTests {
 	private static CompletableFuture<LeaseGroup> acquireAsync(
 			Function<LockRequest, CompletionStage<LockLease>> acquisition) {
 		return new LockSequence(new Registry(acquisition), List.of(A, B, C))
-			.acquireFor(Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE), Runnable::run);
+			.acquireFor(Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE));
 	}
 
 	/** Makes the future that runs an action throw, because it asks for this string. */

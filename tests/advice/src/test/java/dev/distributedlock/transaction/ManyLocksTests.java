@@ -144,7 +144,7 @@ class ManyLocksTests {
 				.toList();
 			try (LockLeases outer = registry.acquireAll(requests)) {
 				assertThat(LockSequence.of(registry, requests)
-					.acquireFor(Call.ofMethod(requests, Enclosing.NONE, CallTransaction.NONE), Runnable::run)
+					.acquireFor(Call.ofMethod(requests, Enclosing.NONE, CallTransaction.NONE))
 					.thenCompose(LockLeases::closeAsync)).succeedsWithin(LONG);
 				assertThat(outer.areValid()).isTrue();
 			}

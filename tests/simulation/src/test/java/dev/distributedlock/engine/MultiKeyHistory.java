@@ -179,7 +179,7 @@ final class MultiKeyHistory {
 				? new LockSequence(registry, requests).limitedBy(SETTINGS, node::clock).batchedBy(node.acquirer())
 				: new LockSequence(registry, requests).limitedBy(SETTINGS, node::clock);
 		CompletableFuture<? extends LockLeases> result = sequence
-			.acquireFor(Call.ofMethod(requests, Enclosing.NONE, CallTransaction.NONE), Runnable::run);
+			.acquireFor(Call.ofMethod(requests, Enclosing.NONE, CallTransaction.NONE));
 		var ignored = result.whenComplete((leases, failure) -> {
 			if (leases != null) {
 				use(node, leases, next);
