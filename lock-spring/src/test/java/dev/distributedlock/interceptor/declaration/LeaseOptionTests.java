@@ -39,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class LeaseOptionTests {
 
 	private static final Set<String> APPLY_WITHOUT_A_LEASE = Set.of("value", "key", "name", "inTransaction", "whenBusy",
-			"waitTime", "maxWaiting", "declaredBy");
+			"waitTime", "maxWaiting", "maxKeys", "declaredBy");
 
 	private static final String REMEDY = "Add '%s' to LeaseOption, or to APPLY_WITHOUT_A_LEASE if transaction-scoped locks obey it";
 

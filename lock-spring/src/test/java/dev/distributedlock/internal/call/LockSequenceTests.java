@@ -26,7 +26,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -228,11 +227,18 @@ class LockSequenceTests {
 
 	@Test
 	void locksAreReleasedIfTheCallerHasCompletedTheFutureItself() {
-		AtomicReference<CompletableFuture<LeaseGroup>> result = new AtomicReference<>();
-		CompletableFuture<LockLease> late = new CompletableFuture<>();
-		result.set(new LockSequence(new Registry((request) -> late), List.of(A))
-			.acquireFor(Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE)));
-		result.get().complete(new LeaseGroup(List.of()));
+		// The grant is already under way, so the attempt cannot be canceled.
+		CompletableFuture<LockLease> late = new CompletableFuture<>() {
+
+			@Override
+			public boolean cancel(boolean mayInterruptIfRunning) {
+				return false;
+			}
+
+		};
+		new LockSequence(new Registry((request) -> late), List.of(A))
+			.acquireFor(Call.ofMethod(List.of(), Enclosing.NONE, CallTransaction.NONE))
+			.complete(new LeaseGroup(List.of()));
 		late.complete(this.locks.acquire(A));
 		assertThat(this.locks.releases()).containsExactly(A.key());
 	}
