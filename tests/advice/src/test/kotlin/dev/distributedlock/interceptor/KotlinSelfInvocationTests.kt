@@ -38,8 +38,10 @@ internal class KotlinSelfInvocationTests {
 
 	@ParameterizedTest
 	@ValueSource(
-		classes = [Direct::class, InLoop::class, InLambda::class, ByReference::class, WithScopeFunction::class, WithDefaultArgument::class,
-			ThroughPrivateFunction::class, Suspending::class, AfterASuspendingArgument::class, InCoroutine::class, InFlow::class, InInterface::class]
+		classes = [
+			Direct::class, InLoop::class, InLambda::class, ByReference::class, WithScopeFunction::class, WithDefaultArgument::class,
+			ThroughPrivateFunction::class, Suspending::class, AfterASuspendingArgument::class, InCoroutine::class, InFlow::class, InInterface::class,
+		],
 	)
 	fun callWithoutAnyLockFailsAtStartup(bean: Class<*>) {
 		LockedBeans.startFails(LockedBeans.context(), bean, "all() calls pay", "another bean")

@@ -29,7 +29,12 @@ internal class CanceledCallerTests {
 	@ParameterizedTest
 	@EnumSource(names = ["SUSPENDING", "WITH_LOCK"])
 	fun startedWorkContinuesUnderItsLock(style: Style) = scenario {
-		val caller = start { locked(style) { gates.await("write"); gates.await("next write") } }
+		val caller = start {
+			locked(style) {
+				gates.await("write")
+				gates.await("next write")
+			}
+		}
 		val write = gate("write")
 		caller.cancel()
 		pass(4)

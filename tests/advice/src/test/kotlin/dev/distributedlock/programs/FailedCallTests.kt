@@ -84,7 +84,10 @@ internal class FailedCallTests {
 		gates.open(gate("thread switch"))
 		val commit = gate("commit")
 		failure.completeExceptionally(cause)
-		eventually { pass(1); call.isDone }
+		eventually {
+			pass(1)
+			call.isDone
+		}
 		remains { isHeld() }
 		gates.open(commit)
 		eventually { !isHeld() }

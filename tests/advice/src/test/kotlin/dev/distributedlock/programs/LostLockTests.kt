@@ -49,8 +49,11 @@ internal class LostLockTests {
 	@ParameterizedTest
 	@ValueSource(booleans = [false, true])
 	fun transactionThatBeginsAfterAThreadSwitchIsRolledBack(beginsAfterTheLoss: Boolean) = scenario {
-		val rest = if (beginsAfterTheLoss) gates.mono("work").then(callee.mono(key, write("deposit")))
-		else callee.mono(key, write("deposit").then(gates.mono("work")))
+		val rest = if (beginsAfterTheLoss) {
+			gates.mono("work").then(callee.mono(key, write("deposit")))
+		} else {
+			callee.mono(key, write("deposit").then(gates.mono("work")))
+		}
 		val call = plain.mono(key, gates.mono("thread switch").then(rest)).toFuture()
 		gates.open(gate("thread switch"))
 		assertThat(lossOf(call).workMayHaveTakenEffect()).isFalse()
@@ -94,7 +97,10 @@ internal class LostLockTests {
 		val work = gate("work")
 		revoke()
 		gates.open(work)
-		eventually { gates.closed().forEach(gates::open); call.isDone }
+		eventually {
+			gates.closed().forEach(gates::open)
+			call.isDone
+		}
 		assertThat(call.failure()).isInstanceOf(LockLostException::class.java).hasMessageContaining("is rolled back instead of being committed")
 		return call.failure() as LockLostException
 	}

@@ -54,7 +54,10 @@ internal class Scenario(val application: Application, val database: Database, pr
 	}
 
 	fun eventually(condition: () -> Boolean) =
-		await().atMost(PATIENCE).pollInterval(Duration.ofMillis(1)).until { gates.settle(); condition() }
+		await().atMost(PATIENCE).pollInterval(Duration.ofMillis(1)).until {
+			gates.settle()
+			condition()
+		}
 
 	fun remains(condition: () -> Boolean) =
 		await().during(Duration.ofMillis(200)).atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until { condition() }
