@@ -76,9 +76,8 @@ final class StoredRequests {
 	private void acceptOther(String secret) {
 		ConfiguredValues.useSecret(IdempotencyProperties.OTHER_SECRETS, () -> accept(secret));
 		if (ConfiguredValues.isPlaceholder(secret)) {
-			logger.warn(
-					"'{}' contains a placeholder without a value, so results that were stored with that secret "
-							+ "are not replayed. Define the variable that it names",
+			logger.warn("'{}' contains a placeholder without a value, so results that were stored with its value are "
+					+ "not replayed. Define the variable that it names, unless this literal text was the secret",
 					IdempotencyProperties.OTHER_SECRETS);
 		}
 	}
