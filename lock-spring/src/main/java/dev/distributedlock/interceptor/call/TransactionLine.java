@@ -24,6 +24,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockKey;
@@ -47,8 +48,10 @@ final class TransactionLine {
 	 * it. So a call that times out here is not rejected: it tries the database once.
 	 */
 
-	// Waiting on a monitor would pin a virtual thread's carrier thread.
-	private final ReentrantLock access = new ReentrantLock(/* fair= */ true);
+	// Waiting on a monitor would pin a virtual thread's carrier thread. With a fair lock,
+	// calls
+	// for different keys would wake each other all the time.
+	private final ReentrantLock access = new ReentrantLock();
 
 	/** Calls wait separately for each key, so that a release wakes only one of them. */
 	private final Map<LockKey, Condition> lines = new HashMap<>();
@@ -74,7 +77,8 @@ final class TransactionLine {
 		RequestThreads.Lookup lookup = this.servers.get();
 		this.access.lockInterruptibly();
 		try {
-			LockKey busy = busyKey(call);
+			// A call that was woken is still in its line, and must not be overtaken.
+			LockKey busy = firstKey(call, (key) -> this.begun.containsKey(key) || this.lines.containsKey(key));
 			if (busy != null && !call.left().isZero()) {
 				await(call, busy, lookup);
 			}
@@ -88,8 +92,12 @@ final class TransactionLine {
 	}
 
 	private @Nullable LockKey busyKey(Entry call) {
+		return firstKey(call, this.begun::containsKey);
+	}
+
+	private static @Nullable LockKey firstKey(Entry call, Predicate<LockKey> condition) {
 		for (LockKey key : call.keys()) {
-			if (this.begun.containsKey(key)) {
+			if (condition.test(key)) {
 				return key;
 			}
 		}
@@ -142,16 +150,18 @@ final class TransactionLine {
 	@SuppressWarnings("WaitNotInLoop")
 	private long awaitRelease(Entry call, LockKey key, long nanos) throws InterruptedException {
 		Condition line = this.lines.computeIfAbsent(key, (missing) -> this.access.newCondition());
+		boolean takesKey = false;
 		try {
-			return line.awaitNanos(nanos);
+			long left = line.awaitNanos(nanos);
+			takesKey = busyKey(call) == null;
+			return left;
 		}
 		finally {
 			if (!this.access.hasWaiters(line)) {
 				this.lines.remove(key, line);
 			}
-			// A call that goes on to wait for another key passes its turn to the next
-			// one.
-			if (busyKey(call) != null) {
+			// A call that is interrupted, or waits for another key, passes this one on.
+			if (!takesKey) {
 				wakeIfFree(key);
 			}
 		}

@@ -18,6 +18,7 @@ package dev.distributedlock.interceptor.call;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.TooManyWaitersException;
@@ -54,6 +55,22 @@ class TransactionLineTests {
 	}
 
 	@Test
+	void newCallDoesNotOvertakeOneThatWasWoken() throws InterruptedException {
+		for (int round = 0; round < 20; round++) {
+			Entry holder = call("a");
+			this.line.enter(holder);
+			AtomicBoolean served = new AtomicBoolean();
+			FutureTask<Void> woken = waiting(call("a"), () -> served.set(true));
+			Entry next = call("a");
+			this.line.leave(holder);
+			this.line.enter(next);
+			assertThat(served).isTrue();
+			this.line.leave(next);
+			assertThat(woken).succeedsWithin(PATIENCE);
+		}
+	}
+
+	@Test
 	void waitingCallOccupiesARequestThreadOnlyUntilItsWaitEnds() throws InterruptedException {
 		RequestThreads server = new RequestThreads(4);
 		TransactionLine line = new TransactionLine(() -> (thread) -> server);
@@ -75,8 +92,14 @@ class TransactionLineTests {
 	}
 
 	private FutureTask<Void> waiting(Entry call) {
+		return waiting(call, () -> {
+		});
+	}
+
+	private FutureTask<Void> waiting(Entry call, Runnable work) {
 		FutureTask<Void> task = new FutureTask<>(() -> {
 			this.line.enter(call);
+			work.run();
 			this.line.leave(call);
 			return null;
 		});
