@@ -16,25 +16,13 @@
 package dev.distributedlock.live;
 
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -49,9 +37,8 @@ import dev.distributedlock.definition.LockDefinitions;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.memory.InMemoryLockStore;
+import dev.distributedlock.testsupport.Browser;
 import org.assertj.core.api.SoftAssertions;
-import org.awaitility.Awaitility;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -71,7 +58,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the live page in a browser, which is controlled through its debugging port.
+ * Tests for the live page in a browser.
  */
 @Tag("merge")
 class LivePageIntegrationTests {
@@ -82,7 +69,7 @@ class LivePageIntegrationTests {
 
 	@BeforeAll
 	static void openBrowser() throws IOException {
-		browser = Browser.open(LocksPageEndpointTests.browser());
+		browser = Browser.open();
 	}
 
 	@AfterAll
@@ -100,7 +87,7 @@ class LivePageIntegrationTests {
 	@Test
 	void eventsAppearOnThePageUnlessItIsPaused() {
 		try (ConfigurableApplicationContext context = start()) {
-			browser.show(context);
+			show(context);
 			context.getBean(LockRegistry.class).acquire(LockRequest.of("orders", "alice")).close();
 			browser.await("document.getElementById('feed').innerText", "orders");
 			assertThat(browser
@@ -117,7 +104,7 @@ class LivePageIntegrationTests {
 	@Test
 	void pageForgetsManyLocksTogetherWithWhatItHasDrawnOfThem() {
 		try (ConfigurableApplicationContext context = start()) {
-			browser.show(context);
+			show(context);
 			String drawn = "draw(); String(document.getElementById('lanes').childElementCount)";
 			assertThat(browser
 				.evaluate("for (let i = 0; i < 600; i++) laneOf('a', 'a:' + i).callers.set(own, 1);" + drawn))
@@ -129,7 +116,7 @@ class LivePageIntegrationTests {
 	@Test
 	void jobIsListedWithItsLastRunInsteadOfItsClaims() {
 		try (ConfigurableApplicationContext context = application().sources(Report.class).run()) {
-			browser.show(context);
+			show(context);
 			browser.await("document.getElementById('jobs').innerText", "failed after");
 			assertThat(browser.evaluate("document.body.innerText"))
 				.contains("Report.write()", "fixedRate PT1H", "IllegalStateException")
@@ -145,7 +132,7 @@ class LivePageIntegrationTests {
 		try (ConfigurableApplicationContext context = application()
 			.initializers((starting) -> starting.getBeanFactory().registerSingleton("savings", savings))
 			.run()) {
-			browser.show(context);
+			show(context);
 			browser.await("byId('held').innerText", "0 held in the store");
 			assertThat(browser.evaluate("byId('declared').textContent")).contains("database transaction", "wait time")
 				.doesNotContain("lease time", "renewed", "overdue");
@@ -158,7 +145,7 @@ class LivePageIntegrationTests {
 	@Test
 	void pageFollowsClockAdjustments() {
 		try (ConfigurableApplicationContext context = start()) {
-			browser.show(context);
+			show(context);
 			browser.evaluate("reporters.get(own).offset -= 3600000");
 			browser.await("String(Math.abs(Date.now() + reporters.get(own).offset - now()) < 1800000)", "\"true\"");
 		}
@@ -167,7 +154,7 @@ class LivePageIntegrationTests {
 	@Test
 	void storeTimeoutIsNotShownAsApplicationOutage() {
 		try (ConfigurableApplicationContext context = start()) {
-			browser.show(context);
+			show(context);
 			browser.evaluate("{ const real = fetch; fetch = (path, options) => /cluster/.test(path) "
 					+ "? Promise.reject(new DOMException('', 'TimeoutError')) : real(path, options); }");
 			browser.await("document.getElementById('state').innerText", "store unavailable");
@@ -177,7 +164,7 @@ class LivePageIntegrationTests {
 	@Test
 	void rejectedSearchIsShownNeitherAsAnOutageNorAsAFreeLock() {
 		try (ConfigurableApplicationContext context = start()) {
-			browser.show(context);
+			show(context);
 			browser.evaluate("{ const real = fetch; fetch = (path, options) => /cluster|orders/.test(path) "
 					+ "? Promise.resolve(new Response('', { status: 429 })) : real(path, options); }"
 					+ "byId('query').value = 'orders'; byId('search').requestSubmit()");
@@ -190,7 +177,7 @@ class LivePageIntegrationTests {
 	@Test
 	void callersWithPlacesOfTheirOwnInTheQueueAreCountedOnce() {
 		try (ConfigurableApplicationContext context = start()) {
-			browser.show(context);
+			show(context);
 			String waiting = "queue({ callers: new Map([[own, 3]]), waiters: %s }).map((waiter) => waiter === own ? 'here' : waiter).join()";
 			assertThat(browser.evaluate(waiting.formatted("[own, 'other', own, own]")))
 				.contains("\"here,other,here,here\"");
@@ -204,7 +191,7 @@ class LivePageIntegrationTests {
 			"management.endpoint.locks.roles, ''" })
 	void missingSettingIsShownInsteadOfTheRevocationForm(String property, String value) {
 		try (ConfigurableApplicationContext context = withRevocation().run("--" + property + "=" + value)) {
-			browser.show(context);
+			show(context);
 			assertThat(browser.evaluate("revocation(laneOf('a', 'a:1')).outerHTML")).contains(property)
 				.doesNotContain("button");
 		}
@@ -213,7 +200,7 @@ class LivePageIntegrationTests {
 	@Test
 	void lockOfUnknownNameIsRevokedByItsFingerprint() {
 		try (ConfigurableApplicationContext context = withRevocation().run()) {
-			browser.show(context);
+			show(context);
 			String sent = browser.evaluate("{ const lane = laneOf(null, 'sha256/01234567'), real = fetch; let path; "
 					+ "lane.holders = [{ token: '7' }]; const form = revocation(lane).querySelector('form'); "
 					+ "form.querySelector('input').value = '7'; "
@@ -236,7 +223,7 @@ class LivePageIntegrationTests {
 		try (ConfigurableApplicationContext context = application()
 			.initializers((it) -> it.getBeanFactory().registerSingleton("store", store))
 			.run()) {
-			browser.show(context);
+			show(context);
 			String lanes = "document.getElementById('lanes').innerText";
 			browser.await(lanes, "8314733eheld for 2");
 			String find = "byId('query').value = '%s'; byId('search').requestSubmit()";
@@ -254,7 +241,7 @@ class LivePageIntegrationTests {
 		try (ConfigurableApplicationContext context = start()) {
 			browser.send("Emulation.setDeviceMetricsOverride",
 					"{\"width\":390,\"height\":844,\"deviceScaleFactor\":1,\"mobile\":true}");
-			browser.show(context);
+			show(context);
 			context.getBean(LockRegistry.class).acquire(LockRequest.of("orders", "alice")).close();
 			browser.await("String(document.querySelectorAll('.name').length)", "\"1\"");
 			browser.evaluate("document.querySelector('#search button').focus()");
@@ -271,7 +258,7 @@ class LivePageIntegrationTests {
 	void barsOverlapOnlyIfHoldsAreSharedOrALockWasLost() throws IOException {
 		try (ConfigurableApplicationContext context = application()
 			.run("--management.endpoint.lockspage.instances=http://127.0.0.1:1")) {
-			browser.show(context);
+			show(context);
 			browser
 				.evaluate(new ClassPathResource("timelines.js", getClass()).getContentAsString(StandardCharsets.UTF_8));
 			browser.await("timeline('skewed')", "2 colors");
@@ -289,7 +276,7 @@ class LivePageIntegrationTests {
 	@Test
 	void holderThatHasStoppedRenewingIsReported() {
 		try (ConfigurableApplicationContext context = start()) {
-			browser.show(context);
+			show(context);
 			String feed = browser.evaluate(
 					"""
 							definitions = [{ name: 'stock', options: { leaseTime: 'PT10S' } }];
@@ -317,7 +304,7 @@ class LivePageIntegrationTests {
 				.generate(() -> locks.acquireAsync(stock).thenAccept(LockLease::close))
 				.limit(3)
 				.toList();
-			browser.show(context);
+			show(context);
 			browser.await("document.getElementById('lanes').innerText", "3 waiting");
 			browser.await("document.getElementById('lanes').textContent", "shop-2, token " + holder.token());
 			holder.close();
@@ -325,6 +312,11 @@ class LivePageIntegrationTests {
 			browser.await("document.getElementById('waiting').innerText", "\"0 waiting");
 			assertThat(browser.evaluate("document.getElementById('feed').innerText")).contains("shop-2");
 		}
+	}
+
+	private static void show(ConfigurableApplicationContext context) {
+		browser.visit(origin(context) + "/actuator/lockspage");
+		browser.await("document.getElementById('state').innerText", "UP");
 	}
 
 	private static String origin(ConfigurableApplicationContext context) {
@@ -362,110 +354,6 @@ class LivePageIntegrationTests {
 		@ScheduledLock(name = "report")
 		public void write() {
 			throw new IllegalStateException("planned by test");
-		}
-
-	}
-
-	/** A browser with one page. */
-	private record Browser(Process process, WebSocket page, BlockingQueue<String> answers) implements AutoCloseable {
-
-		static Browser open(String program) throws IOException {
-			// Not deleted: other processes of the browser still write to it at the end.
-			Path folder = Files.createTempDirectory("chromium-");
-			Process process = new ProcessBuilder(program, "--headless=new", "--no-sandbox", "--disable-gpu",
-					"--user-data-dir=" + folder, "--remote-debugging-port=0", "about:blank")
-				.redirectOutput(ProcessBuilder.Redirect.DISCARD)
-				.redirectError(ProcessBuilder.Redirect.DISCARD)
-				.start();
-			HttpClient client = HttpClient.newHttpClient();
-			BlockingQueue<String> answers = new LinkedBlockingQueue<>();
-			URI page = Awaitility.await("the page of the browser")
-				.atMost(PATIENCE)
-				.ignoreExceptions()
-				.until(() -> page(client, folder), (found) -> found != null);
-			return new Browser(process, client.newWebSocketBuilder().buildAsync(page, new Answers(answers)).join(),
-					answers);
-		}
-
-		private static @Nullable URI page(HttpClient client, Path folder) throws IOException, InterruptedException {
-			String port = Files.readAllLines(folder.resolve("DevToolsActivePort")).get(0);
-			String pages = client
-				.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/json/list")).build(),
-						HttpResponse.BodyHandlers.ofString())
-				.body();
-			Matcher address = Pattern.compile("ws://[^\"]+/devtools/page/[^\"]+").matcher(pages);
-			return address.find() ? URI.create(address.group()) : null;
-		}
-
-		void show(ConfigurableApplicationContext context) {
-			evaluate("window.previous = true; location = '" + origin(context) + "/actuator/lockspage'");
-			await("!window.previous && document.getElementById('state').innerText", "UP");
-		}
-
-		/** Returns the browser's response, which contains the value. */
-		String evaluate(String expression) {
-			String escaped = expression.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
-			return send("Runtime.evaluate", "{\"expression\":\"" + escaped.replaceAll("[\t\r]", " ") + "\"}");
-		}
-
-		/** Presses and releases a key that may or may not type a character. */
-		void press(String key, int code, String text) {
-			for (String type : List.of(text.isEmpty() ? "rawKeyDown" : "keyDown", "keyUp")) {
-				send("Input.dispatchKeyEvent",
-						"{\"type\":\"%s\",\"key\":\"%s\",\"windowsVirtualKeyCode\":%s,\"text\":\"%s\"}".formatted(type,
-								key, code, text));
-			}
-		}
-
-		String send(String method, String parameters) {
-			this.page.sendText("{\"id\":1,\"method\":\"" + method + "\",\"params\":" + parameters + "}",
-					/* last= */ true)
-				.join();
-			try {
-				return String.valueOf(this.answers.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS));
-			}
-			catch (InterruptedException ex) {
-				throw new IllegalStateException(ex);
-			}
-		}
-
-		void await(String expression, String value) {
-			Awaitility.await(expression)
-				.atMost(PATIENCE)
-				.untilAsserted(() -> assertThat(evaluate(expression)).contains(value));
-		}
-
-		@Override
-		public void close() throws InterruptedException {
-			this.page.abort();
-			this.process.destroy();
-			if (!this.process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
-				this.process.destroyForcibly().waitFor();
-			}
-		}
-
-	}
-
-	/** Joins the parts of each response. */
-	private static final class Answers implements WebSocket.Listener {
-
-		private final BlockingQueue<String> answers;
-
-		private final StringBuilder parts = new StringBuilder();
-
-		Answers(BlockingQueue<String> answers) {
-			this.answers = answers;
-		}
-
-		@Override
-		public @Nullable CompletionStage<?> onText(WebSocket page, CharSequence text, boolean last) {
-			this.parts.append(text);
-			if (last) {
-				this.answers.add(this.parts.toString());
-				this.parts.setLength(0);
-			}
-			page.request(1);
-			return null;
 		}
 
 	}

@@ -15,7 +15,6 @@
  */
 package dev.distributedlock.live;
 
-import java.io.File;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -26,16 +25,14 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
+import dev.distributedlock.testsupport.Browser;
 import dev.distributedlock.testsupport.FixedLocks;
-import dev.distributedlock.testsupport.TestServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -171,7 +168,7 @@ class LocksPageEndpointTests {
 	@Test
 	@Tag("merge")
 	void pageShowsLocksInABrowserAndTheirNamesAsText() throws Exception {
-		String browser = browser();
+		String browser = Browser.program();
 		try (ConfigurableApplicationContext context = start(WebApplicationType.SERVLET)) {
 			context.getBean(FixedLocks.class).contend("<u>orders</u>", "alice");
 			// Not deleted: other processes of the browser still write to it at the end.
@@ -193,19 +190,6 @@ class LocksPageEndpointTests {
 			assertThat(Files.readString(dom)).contains(">UP</span>", ">1 held</span>", ">1 waiting</span>",
 					"<b>&lt;u&gt;orders&lt;/u&gt;</b>");
 		}
-	}
-
-	/** Returns the program, or skips the test, or fails it if a browser is required. */
-	static String browser() {
-		Optional<Path> program = Stream.of(System.getenv("PATH").split(File.pathSeparator))
-			.flatMap((folder) -> Stream.of("chromium", "chromium-browser", "google-chrome")
-				.map((name) -> Path.of(folder, name)))
-			.filter(Files::isExecutable)
-			.findFirst();
-		if (program.isEmpty()) {
-			TestServer.missing("chromium", "it is not on the PATH. Install the package chromium");
-		}
-		return program.orElseThrow().toString();
 	}
 
 	private static ConfigurableApplicationContext start(WebApplicationType type) {
