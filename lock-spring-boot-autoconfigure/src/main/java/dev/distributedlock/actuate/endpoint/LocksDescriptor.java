@@ -17,6 +17,7 @@ package dev.distributedlock.actuate.endpoint;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 import dev.distributedlock.Deadlock;
@@ -41,6 +42,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param jobs the jobs, whose claims are not listed as locks; {@code null} if there are
  * none
  * @param definitions the declared locks, with the options that are in effect
+ * @param configured the options that {@code distributed-lock.locks.<name>} sets, by name,
+ * which also apply to locks that are acquired in code; {@code null} if there are none
  * @param held the grants currently held, longest first, at most 1000
  * @param waiting the pending acquisitions, longest first, at most 1000
  * @param instances the names of this instance and of those that hold or wait for a lock
@@ -56,9 +59,10 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param note which declared locks the lists cannot show, {@code null} if there are none
  */
 record LocksDescriptor(String store, @Nullable String instance, @Nullable List<JobStatus> jobs,
-		List<DefinitionDescriptor> definitions, List<HeldDescriptor> held, List<WaitingDescriptor> waiting,
-		@Nullable List<String> instances, @Nullable List<StoredLockDescriptor> stored, @Nullable Boolean truncated,
-		@Nullable Integer heldTotal, @Nullable Integer waitingTotal, @Nullable List<Deadlock> deadlocks,
+		List<DefinitionDescriptor> definitions, @Nullable Map<String, OptionsDescriptor> configured,
+		List<HeldDescriptor> held, List<WaitingDescriptor> waiting, @Nullable List<String> instances,
+		@Nullable List<StoredLockDescriptor> stored, @Nullable Boolean truncated, @Nullable Integer heldTotal,
+		@Nullable Integer waitingTotal, @Nullable List<Deadlock> deadlocks,
 		@Nullable String note) implements OperationResponseBody {
 
 	/**

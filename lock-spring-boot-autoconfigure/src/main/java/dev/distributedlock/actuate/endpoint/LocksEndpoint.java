@@ -36,6 +36,7 @@ import dev.distributedlock.LockSettings;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.DefinitionDescriptor;
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.HeldDescriptor;
+import dev.distributedlock.actuate.endpoint.LocksDescriptor.OptionsDescriptor;
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.StoredLockDescriptor;
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.WaitingDescriptor;
 import dev.distributedlock.definition.LockDefinition;
@@ -253,11 +254,22 @@ public final class LocksEndpoint {
 					.filter((definition) -> name == null || name.equals(definition.name()))
 					.map((definition) -> DefinitionDescriptor.of(definition, this.settings, jobs))
 					.toList(),
+				configured(name),
 				held.stream().limit(MAX_LIMIT).map((grant) -> HeldDescriptor.of(grant, display)).toList(),
 				waiting.stream().limit(MAX_LIMIT).map((waiter) -> WaitingDescriptor.of(waiter, display)).toList(),
 				all ? instances(found.locks()) : null, all ? stored.stream().skip(before).limit(max).toList() : null,
 				all ? stored.size() > before + max || found.truncated() : null, totalIfMore(held), totalIfMore(waiting),
 				deadlocks(name), this.inTransaction.include(name) ? TransactionScopedLocks.NOTE : null);
+	}
+
+	private @Nullable Map<String, OptionsDescriptor> configured(@Nullable String name) {
+		Map<String, OptionsDescriptor> configured = new TreeMap<>();
+		for (String each : this.settings.overrides().keySet()) {
+			if (name == null || LockSettings.canonicalName(name).equals(LockSettings.canonicalName(each))) {
+				configured.put(each, OptionsDescriptor.of(this.settings.configured(each)));
+			}
+		}
+		return configured.isEmpty() ? null : configured;
 	}
 
 	private List<Job> jobsNamed(@Nullable String name) {

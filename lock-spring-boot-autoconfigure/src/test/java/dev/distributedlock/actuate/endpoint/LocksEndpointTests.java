@@ -88,6 +88,17 @@ class LocksEndpointTests {
 	}
 
 	@Test
+	void configuredOptionsAreShownWithoutADeclaration() {
+		LockOptions options = LockOptions.builder().waitTime(Duration.ofSeconds(42)).build();
+		LocksEndpoint endpoint = new LocksEndpoint(this.store, this.here,
+				new LockSettings(LockOptions.NONE, Map.of("bank-account", options)), List::of, List::of, "shop-1",
+				Show.NEVER, new LockRevocation(false, this.here, LockKeyDisplay.FINGERPRINT, this.published::add));
+		assertThat(endpoint.locks(null, "bankAccount", null, null, null).configured())
+			.containsExactly(Map.entry("bank-account", LocksDescriptor.OptionsDescriptor.of(options)));
+		assertThat(endpoint.locks(null, "orders", null, null, null).configured()).isNull();
+	}
+
+	@Test
 	void locksOfOtherInstancesAreShownOnRequestOnly() {
 		try (LockLease lease = this.there.acquire(ORDER)) {
 			assertThat(endpoint().locks(null, null, null, null, null).stored()).isNull();

@@ -99,6 +99,7 @@ class LocksEndpointWebIntegrationTests {
 						   "options": {"waitTime": "PT2S", "leaseTime": "PT20S", "renew": true, "maxHold": "PT0S", "warnAfter": "PT5M",
 						     "maxKeys": 100},
 						   "configured": {"waitTime": "PT2S"}, "declared": {"waitTime": "PT1S", "leaseTime": "PT20S"}}],
+						 "configured": {"orders": {"waitTime": "PT2S"}},
 						 "held": [{"name": "orders", "key": "%1$s", "token": 7, "state": "HELD", "thread": "http-1",
 						   "heldFor": "PT12S", "remaining": "PT18.5S", "mode": "exclusive"}],
 						 "waiting": [{"name": "orders", "key": "%1$s", "thread": "http-2", "waitingFor": "PT0.25S"}]}
