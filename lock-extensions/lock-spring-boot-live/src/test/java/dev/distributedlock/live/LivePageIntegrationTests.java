@@ -46,6 +46,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -214,8 +215,7 @@ class LivePageIntegrationTests {
 	void longHoldOfAnotherInstanceIsShownAmongThousandsOfLocks() {
 		AtomicLong skipped = new AtomicLong();
 		LockStore store = new InMemoryLockStore(() -> System.nanoTime() + skipped.get());
-		Consumer<LockKey> hold = (key) -> store
-			.acquire(new AcquireCommand(key, key.value(), "shop-2", Duration.ofHours(1), false));
+		Consumer<LockKey> hold = (key) -> holdElsewhere(store, key);
 		hold.accept(LockKey.of("orders", "alice"));
 		skipped.set(Duration.ofMinutes(20).toNanos());
 		IntStream.range(0, 5000).forEach((order) -> hold.accept(LockKey.of("orders", order)));
@@ -312,6 +312,127 @@ class LivePageIntegrationTests {
 			browser.await("document.getElementById('waiting').innerText", "\"0 waiting");
 			assertThat(browser.evaluate("document.getElementById('feed').innerText")).contains("shop-2");
 		}
+	}
+
+	@Test
+	void timeSinceTheLastPollIsShownAsUnknown() {
+		try (ConfigurableApplicationContext context = start()) {
+			show(context);
+			context.getBean(LockRegistry.class).acquire(LockRequest.of("orders", "alice")).close();
+			browser.await("byId('lanes').innerText", "orders");
+			// Skips the next poll, and twelve seconds.
+			browser.await("String(!busy && (clearTimeout(timer), true))", "true");
+			browser.evaluate(
+					"{ const real = performance.now.bind(performance); performance.now = () => real() + 12000; }");
+			browser.await("String(byId('lanes').childElementCount)", "\"0\"");
+			assertThat(browser.evaluate("byId('quiet').innerText")).contains("unknown").doesNotContain("No lock was");
+			assertThat(browser.evaluate("byId('instances').innerText")).containsPattern("data is [\\d.]+ s old");
+			assertThat(browser.evaluate("byId('held').innerText")).contains("0 held at the last poll");
+			assertThat(browser.evaluate(
+					"String(byId('axis').querySelector('.unknown').getBBox().width / byId('axis').clientWidth > .99)"))
+				.contains("true");
+		}
+	}
+
+	@Test
+	void eventsThatWereDroppedBeforeAPollAreShownAsUnknown() {
+		try (ConfigurableApplicationContext context = start()) {
+			show(context);
+			browser.evaluate("byId('pause').click()");
+			browser.await("String(busy)", "false");
+			LockRegistry locks = context.getBean(LockRegistry.class);
+			IntStream.range(0, LockEventRing.SIZE).forEach((i) -> locks.acquire(LockRequest.of("orders", 1)).close());
+			browser.evaluate("byId('pause').click()");
+			browser.await("byId('lanes').innerText", "orders");
+			assertThat(browser.evaluate("String(!!document.querySelector('#lanes .unknown'))")).contains("true");
+		}
+	}
+
+	@Test
+	void deniedAccessIsShownNeitherAsNoActivityNorWithTheFormerNumbers() {
+		try (ConfigurableApplicationContext context = start()) {
+			show(context);
+			browser.evaluate("fetch = () => Promise.resolve(new Response('', { status: 401 }))");
+			browser.await("byId('notices').innerText", "Holders, waiters and options cannot be shown");
+			browser.await("byId('notices').innerText", "'lockevents' endpoint was denied");
+			assertThat(browser.evaluate("document.body.innerText")).doesNotContain("0 held", "0 waiting", "UP",
+					"No lock was used");
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "stock", "sto", "stock 4563b39c", "4563b39c", "stock:sha256/4563b39c" })
+	void searchFindsALockThatIsAcquiredAfterIt(String query) {
+		try (ConfigurableApplicationContext context = start()) {
+			show(context);
+			LockRegistry locks = context.getBean(LockRegistry.class);
+			find(query);
+			browser.await("byId('note').innerText", "No such lock is held");
+			browser.evaluate("search.due = Infinity");
+			try (LockLease other = locks.acquire(LockRequest.of("orders", "alice"));
+					LockLease lease = locks.acquire(LockRequest.of("stock", "coffee-grinder"))) {
+				browser.await("byId('held').innerText", "2 held");
+				assertThat(browser.evaluate("byId('lanes').innerText")).contains(lease.name())
+					.doesNotContain(other.name());
+				assertThat(browser.evaluate("byId('note').innerText")).contains("\"value\":\"\"");
+			}
+		}
+	}
+
+	@Test
+	void searchOfALargeStoreAcceptsALabelAndAPartOfAKnownName() {
+		LockStore store = new InMemoryLockStore();
+		IntStream.range(0, 5000).forEach((order) -> holdElsewhere(store, LockKey.of("orders", order)));
+		holdElsewhere(store, LockKey.of("stock", "coffee-grinder"));
+		try (ConfigurableApplicationContext context = application()
+			.initializers((it) -> it.getBeanFactory().registerSingleton("store", store))
+			.run("--distributed-lock.locks.stock.wait-time=20s")) {
+			show(context);
+			for (String query : List.of("stock 4563b39c", "sto")) {
+				find(query);
+				browser.await("byId('lanes').innerText", "4563b39c");
+				find("<b>tea");
+				browser.await("byId('note').innerText", "No lock named '<b>tea' was held");
+			}
+		}
+	}
+
+	@Test
+	void lockThatCodeAcquiresShowsItsConfiguredOptions() {
+		try (ConfigurableApplicationContext context = application().run(
+				"--distributed-lock.locks.bank-account.wait-time=42s",
+				"--distributed-lock.locks.bank-account.max-waiting=7");
+				LockLease lease = context.getBean(LockRegistry.class).acquire(LockRequest.of("bankAccount", "bob"))) {
+			show(context);
+			browser.await("byId('lanes').innerText", lease.name());
+			assertThat(browser.evaluate("document.querySelector('.name').click(); byId('lanes').innerText"))
+				.contains("42 s, from distributed-lock.locks.bank-account", "7, from")
+				.doesNotContain("lease time");
+		}
+	}
+
+	@Test
+	void waitersInTheHeaderAreTheSumOfThoseOfTheInstances() {
+		try (ConfigurableApplicationContext context = start()) {
+			show(context);
+			browser.evaluate(
+					"""
+							{ const real = fetch; fetch = async (path, options) => !/cluster/.test(path) ? real(path, options) : Response.json({
+								...await (await real(path, options)).json(), instances: [own, 'shop-2'],
+								waiting: [{ name: 'stock', key: 'stock:1' }],
+								stored: [{ key: 'stock:1', holders: [], waiters: ['shop-2', own, 'shop-2'] }] }); }""");
+			browser.await("byId('waiting').innerText", "3 waiting");
+			assertThat(browser.evaluate("byId('instances').innerText")).contains("1 waiting", "at least 2 waiting");
+			assertThat(browser.evaluate("byId('waiting').innerText")).contains("at least 3 waiting");
+		}
+	}
+
+	private static void holdElsewhere(LockStore store, LockKey key) {
+		store.acquire(new AcquireCommand(key, key.value(), "shop-2", Duration.ofHours(1), false));
+	}
+
+	private static void find(String query) {
+		browser.evaluate("byId('query').value = '" + query + "'; byId('search').requestSubmit()");
 	}
 
 	private static void show(ConfigurableApplicationContext context) {

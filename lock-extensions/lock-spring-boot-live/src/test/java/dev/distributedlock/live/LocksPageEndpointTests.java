@@ -187,8 +187,9 @@ class LocksPageEndpointTests {
 			finally {
 				process.destroyForcibly().waitFor();
 			}
-			assertThat(Files.readString(dom)).contains(">UP</span>", ">1 held</span>", ">1 waiting</span>",
-					"<b>&lt;u&gt;orders&lt;/u&gt;</b>");
+			// This store cannot list its locks, so the numbers are lower bounds.
+			assertThat(Files.readString(dom)).contains(">UP</span>", ">at least 1 held</span>",
+					">at least 1 waiting</span>", "<b>&lt;u&gt;orders&lt;/u&gt;</b>");
 		}
 	}
 
