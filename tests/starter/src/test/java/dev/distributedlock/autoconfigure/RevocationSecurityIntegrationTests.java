@@ -25,8 +25,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 import dev.distributedlock.LockLease;
+import dev.distributedlock.LockLostException;
+import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.testsupport.Browser;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +55,7 @@ import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.server.SecurityWebFilterChain;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
@@ -97,6 +101,37 @@ class RevocationSecurityIntegrationTests {
 			assertThat(response.body()).contains("Set management.endpoint.locks.roles");
 			assertThat(send(context, "ops", "GET", "lockspage").body()).contains("Set management.endpoint.locks.roles");
 		}
+	}
+
+	@Test
+	void operatorRevokesALockWithTheFormOfTheLivePage() throws Exception {
+		try (Browser browser = Browser.open();
+				ConfigurableApplicationContext context = start(WebApplicationType.SERVLET)) {
+			LockLease lease = context.getBean(LockRegistry.class).acquire(LockRequest.of("orders", 42));
+			String page = "127.0.0.1:" + context.getEnvironment().getProperty("local.server.port")
+					+ "/actuator/lockspage";
+			// The browser keeps the credentials, as it does after its sign-in dialog.
+			browser.visit("http://ops:test@" + page);
+			browser.visit("http://" + page);
+			browser.await("byId('lanes').innerText", "orders");
+			browser
+				.evaluate("document.querySelector('.name').click(); document.querySelector('.panel summary').click()");
+			submit(browser, lease.token() + 1, "No current holder has this fencing token");
+			browser.evaluate("window.withToken = csrf; csrf = () => ({})");
+			submit(browser, lease.token(), "the CSRF token is missing");
+			assertThat(context.getBean(LockMonitor.class).findHolder(lease.key())).isPresent();
+			browser.evaluate("csrf = withToken");
+			submit(browser, lease.token(), "The lock was revoked");
+			browser.await("byId('held').innerText", "\"0 held");
+			assertThatExceptionOfType(LockLostException.class).isThrownBy(lease::close);
+		}
+	}
+
+	private static void submit(Browser browser, long token, String answer) {
+		browser.evaluate("document.querySelector('.panel input').focus(); document.activeElement.select()");
+		browser.send("Input.insertText", "{\"text\":\"" + token + "\"}");
+		browser.press("Enter", 13, "\\r");
+		browser.await("document.querySelector('.panel [role=status]').innerText", answer);
 	}
 
 	private HttpResponse<String> revoke(ConfigurableApplicationContext context, String user) throws Exception {
