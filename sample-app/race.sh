@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # 200 concurrent buyers for a stock of 100, without the lock and with it, through one or two instances.
 # Usage: sample-app/race.sh [PORT...]     default: whichever of 8080 and 8081 respond
-# BUYERS=200 SKU=espresso-machine can be set in the environment. Needs Bash 3.2 and curl 7.68, or later.
+# The first instance runs the races, as it does for the shop's page, and includes the others if shop.instances lists them.
+# BUYERS=200 SKU=espresso-machine can be set in the environment. Needs Bash 3.2 or later, and curl.
 set -euo pipefail
 
 buyers=${BUYERS:-200}
@@ -13,7 +14,6 @@ ports=("$@")
 # Ignores the user's .curlrc and proxy, which would not reach this machine's ports. With "command" instead of "env", Bash 3.2
 # would exit on each failure, even in a condition.
 curl() { env curl --disable --noproxy '*' "$@"; }
-curl --parallel-immediate --version >/dev/null 2>&1 || { echo "This script needs curl 7.68 or later. The page of the shop has the same race" >&2; exit 1; }
 
 if ((${#ports[@]} == 0)); then
 	for port in 8080 8081; do
@@ -26,21 +26,24 @@ number() { # number FIELD JSON
 	sed -E "s/.*\"$1\":([0-9]+).*/\1/" <<<"$2"
 }
 
-race() { # race LABEL ADDRESS
-	local first="http://127.0.0.1:${ports[0]}/api/products/$sku" config answers stock i
-	curl -sf --max-time 60 -X POST "$first/reset" >/dev/null || { echo "Could not reset $sku on port ${ports[0]}" >&2; exit 1; }
-	config=$(for ((i = 0; i < buyers; i++)); do
-		echo "url = \"http://127.0.0.1:${ports[i % ${#ports[@]}]}$2/products/$sku/purchases\""
-	done)
-	# The bodies are filtered out here, because curl on Windows has no /dev/null. Its lines may end with CRLF.
-	answers=$(curl -s --parallel --parallel-immediate --parallel-max 300 --max-time 90 -X POST \
-		--write-out '\nstatus %{http_code}\n' --config - <<<"$config" 2>/dev/null | sed -nE 's/^status ([0-9]+).*/\1/p') || true
-	stock=$(curl -sf --max-time 60 "$first") || { echo "Could not read the stock of $sku on port ${ports[0]}" >&2; exit 1; }
-	printf '%-10s %7d %6d %9d %10d %8d %7d\n' "$1" "$buyers" "$(number sold "$stock")" "$(number oversold "$stock")" \
-		"$(number remaining "$stock")" "$(grep -c '^409$' <<<"$answers" || true)" "$(grep -cvE '^(201|409)$' <<<"$answers" || true)"
+race() { # race LOCKED
+	local result
+	result=$(curl -s --max-time 180 -X POST "http://127.0.0.1:${ports[0]}/api/products/$sku/races?purchases=$buyers&locked=$1") ||
+		{ echo "The instance on port ${ports[0]} does not respond" >&2; return 1; }
+	[[ $result == *'"bought":'* ]] || { sed -E 's/.*"detail":"([^"]*)".*/\1/' <<<"$result" >&2; return 1; }
+	echo "$result"
 }
 
-echo "$buyers concurrent buyers for 100 of '$sku', through port(s) ${ports[*]}"
+row() { # row LABEL RESULT
+	printf '%-10s %7d %6d %9d %10d %8d %7d\n' "$1" "$buyers" "$(number sold "$2")" "$(number oversold "$2")" \
+		"$(number remaining "$2")" "$(number rejected "$2")" "$(number failed "$2")"
+	sed -E 's/.*"failures":\{([^}]*)\}.*/\1/' <<<"$2" | { grep -oE '"[^"]+":[0-9]+' || true; } | sed -E 's/"(.*)":([0-9]+)/  \2 \1/'
+}
+
+unlocked=$(race false)
+used=$(sed -E 's/.*"instances":\[([^]]*)\].*/\1/' <<<"$unlocked" | grep -oE ':[0-9]+' | tr -d : | paste -sd ' ' -)
+echo "$buyers concurrent buyers for 100 of '$sku', through port(s) $used"
 printf '%-10s %7s %6s %9s %10s %8s %7s\n' '' buyers sold oversold remaining rejected failed
-race unlocked /api/unlocked
-race locked /api
+row unlocked "$unlocked"
+locked=$(race true)
+row locked "$locked"

@@ -32,6 +32,10 @@ distributed-lock:
       max-waiting: 200
     account:
       wait-time: 30s
+    # One scenario of the page runs at a time. Another one is refused rather than queued.
+    scenario:
+      wait-time: 500ms
+      lease-time: 20s
 
 server:
   port: 8080

@@ -15,11 +15,16 @@ function cell(value, className) {
 	return element("td", { className: className || "" }, (value ?? "") === "" ? "–" : value);
 }
 
-async function json(url, options) {
-	const response = await fetch(url, options);
-	const body = (response.status === 204) ? {} : await response.json();
-	if (!response.ok && !url.endsWith("/health")) {
-		throw new Error(body.detail || body.error || response.status);
+// A poll must not wait for a paused instance, or the page would keep showing its last numbers.
+const POLL_TIMEOUT = 10_000;
+
+async function json(url, options = { signal: AbortSignal.timeout(POLL_TIMEOUT) }) {
+	const response = await fetch(url, options).catch((cause) => {
+		throw new Error(`The instance at ${location.host} does not respond, so there is no result. Start it again if it has ended.`, { cause });
+	});
+	const body = await response.json().catch(() => null);
+	if (!body || (!response.ok && !url.endsWith("/health"))) {
+		throw new Error(body?.detail ?? `The instance at ${location.host} responded with status ${response.status}. Its log has the reason.`);
 	}
 	return body;
 }
@@ -38,6 +43,14 @@ function card(level) {
 		element("div", { className: "bar" }, fill));
 }
 
+// Only a race that has served every buyer shows that the lock works.
+function verdict({ locked, bought, failed, stock }) {
+	if (stock.oversold > 0 || failed > 0 || stock.sold !== bought) {
+		return "wrong";
+	}
+	return locked ? "right" : "";
+}
+
 function raceRow(race) {
 	const { stock } = race;
 	return element("tr", {},
@@ -45,7 +58,7 @@ function raceRow(race) {
 		cell(race.locked ? "yes" : "no"),
 		cell(race.purchases, "n"),
 		cell(stock.sold, "n"),
-		cell(stock.oversold, `n ${stock.oversold > 0 ? "wrong" : "right"}`),
+		cell(stock.oversold, (stock.oversold > 0) ? "n wrong" : (verdict(race) === "right") ? "n right" : "n"),
 		cell(stock.remaining, "n"),
 		cell(race.rejected, "n"),
 		cell(race.failed, race.failed > 0 ? "n wrong" : "n"),
@@ -53,89 +66,43 @@ function raceRow(race) {
 		cell(race.instances.map((instance) => new URL(instance).port).join(", ")));
 }
 
-const post = (path) => json(`api/${path}`, { method: "POST" });
-const buy = (options) => post(`products/${SKU}/purchases${options ?? ""}`);
+const post = (path) => json(`api/products/${SKU}/${path}`, { method: "POST" });
 
 async function race(locked) {
-	const result = await post(`products/${SKU}/races?purchases=${BUYERS}&locked=${locked}`);
+	const result = await post(`races?purchases=${BUYERS}&locked=${locked}`);
+	const { stock, bought, failed, failures, purchases } = result;
 	byId("races").querySelector(".empty")?.remove();
 	byId("races").prepend(raceRow(result));
 	label(byId("races"));
-	return element("strong", { className: result.stock.oversold > 0 ? "wrong" : "right" },
-		`${result.stock.sold} sold, ${result.stock.oversold} oversold.`);
+	const reasons = Object.entries(failures).map(([reason, count]) => `${count} ${reason}`).join("; ");
+	return [element("strong", { className: verdict(result) }, `${stock.sold} sold, ${stock.oversold} oversold.`),
+		(failed > 0) ? ` ${failed} of ${purchases} buyers failed. ${reasons}.` : "",
+		(stock.sold !== bought) ? ` The buyers of this race got ${bought} receipts, so a response was lost or another client changed the stock.` : ""];
 }
 
-const quote = (text) => `“${text.split(". ")[0]}.”`;
-
-/** Describes the outcome of a purchase. */
-function outcome(purchase) {
-	return purchase.then((sale) => `sold, ${sale.left} left.`, (problem) => quote(problem.message));
-}
-
-/** Waits until the lock is held on any instance, or the holder's request has completed. */
-async function held(holder) {
-	const finished = holder.then(() => true);
-	while (!await Promise.race([finished, json(`actuator/locks/stock?key=${SKU}`).then((lock) => lock.held)])) {
-		await new Promise((resolve) => setTimeout(resolve, 100));
+// The instance runs each scenario under a lock, so that scenarios do not overlap in any tab or instance.
+async function run(scene) {
+	if (scene === "locked" || scene === "unlocked") {
+		return race(scene === "locked");
 	}
+	const { asDescribed, text } = await post(`scenarios/${scene.toUpperCase()}`);
+	return asDescribed ? [text] : [element("span", { className: "wrong" }, "This did not go as described."), ` ${text}`];
 }
 
-async function buyerHere() {
-	const start = performance.now();
-	const answer = await outcome(buy());
-	return `The buyer on this instance, after ${((performance.now() - start) / 1000).toFixed(1)} s: ${answer}`;
-}
-
-async function accident(kind) {
-	const holder = post(`products/${SKU}/accidents?kind=${kind}`);
-	await held(holder);
-	return `${await buyerHere()} The holder: ${quote((await holder).detail)}`;
-}
-
-const scenes = {
-	locked: () => race(true),
-	unlocked: () => race(false),
-	twice: async () => {
-		const click = { method: "POST", headers: { "Idempotency-Key": crypto.randomUUID() } };
-		const receipts = await Promise.all([click, click].map((each) => json(`api/products/${SKU}/purchases`, each)));
-		const { sold } = await json(`api/products/${SKU}`);
-		return `${sold} sold. Receipts: ${receipts.map((sale) => `${sale.left} left, token ${sale.token}`).join("; ")}.`;
-	},
-	hold: async () => {
-		await held(outcome(buy("?holdFor=5s")));
-		return buyerHere();
-	},
-	deadlock: async () => {
-		const start = performance.now();
-		const transfers = await post("transfers/opposite");
-		const outcomes = transfers.map((each) => `${each.from} to ${each.to} on ${each.instance}: ${quote(each.detail)}`);
-		return `After ${((performance.now() - start) / 1000).toFixed(1)} s: ${outcomes.join(" ")}`;
-	},
-	pause: () => accident("PAUSE"),
-	kill: () => accident("KILL"),
-	outage: async () => {
-		const holder = outcome(buy("?holdFor=7s"));
-		await held(holder);
-		const [, buyer] = await Promise.all([post("store/outages"), buyerHere()]);
-		return `${buyer} The holder: ${await holder}`;
-	},
-};
+const buttons = [...document.querySelectorAll("[data-scene]")];
 
 async function play(scene) {
-	const buttons = document.querySelectorAll("[data-scene]");
 	const status = document.querySelector(`[data-scene=${scene}] ~ [role=status]`);
 	buttons.forEach((button) => { button.disabled = true; });
 	status.textContent = "Running…";
 	try {
-		await post(`products/${SKU}/reset`);
-		status.replaceChildren(await scenes[scene]());
+		status.replaceChildren(...await run(scene));
 	}
 	catch (problem) {
-		status.textContent = problem.message;
+		status.replaceChildren(element("span", { className: "wrong" }, problem.message));
 	}
 	finally {
 		buttons.forEach((button) => { button.disabled = false; });
-		refreshStock();
 	}
 }
 
@@ -169,16 +136,17 @@ json("actuator/info").then(({ shop }) => {
 	byId("without-redis").textContent = shop["without-redis"];
 	byId("without-redis").hidden = !shop["without-redis"];
 });
-poll(refreshStock, 1000, () => {});
+poll(refreshStock, 1000, () => byId("stock").replaceChildren(
+	element("p", { className: "card wrong" }, `The stock is unknown, because the instance at ${location.host} or its database does not respond.`)));
 poll(refreshHealth, 3000, () => {
-	byId("health").textContent = "not responding";
+	byId("health").textContent = "instance not responding";
 	byId("health").className = "pill down";
 });
 
 // index.html?scene=locked,unlocked runs these scenarios when the page loads, which is useful for links and screenshots.
 (async () => {
 	for (const scene of (new URLSearchParams(location.search).get("scene") ?? "").split(",")) {
-		if (scene in scenes) {
+		if (buttons.some((button) => button.dataset.scene === scene)) {
 			await play(scene);
 		}
 	}

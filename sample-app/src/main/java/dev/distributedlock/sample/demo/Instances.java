@@ -19,7 +19,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
@@ -71,13 +70,22 @@ final class Instances {
 			.toList();
 	}
 
-	CompletableFuture<HttpResponse<String>> post(URI uri) {
-		return this.client.sendAsync(
-				HttpRequest.newBuilder(uri).timeout(RESPONSE_TIMEOUT).POST(BodyPublishers.noBody()).build(),
-				BodyHandlers.ofString());
+	/** Sends a request. The result never completes exceptionally. */
+	CompletableFuture<Reply> post(URI uri, String... headers) {
+		HttpRequest.Builder request = HttpRequest.newBuilder(uri)
+			.timeout(RESPONSE_TIMEOUT)
+			.POST(BodyPublishers.noBody());
+		if (headers.length > 0) {
+			request.headers(headers);
+		}
+		long start = System.nanoTime();
+		return this.client.sendAsync(request.build(), BodyHandlers.ofString()).handle((response, failure) -> {
+			Duration took = Duration.ofNanos(System.nanoTime() - start);
+			return (response != null) ? Reply.of(response, took) : Reply.missing(uri, failure, took);
+		});
 	}
 
-	private URI self() {
+	URI self() {
 		return URI.create("http://127.0.0.1:" + this.environment.getRequiredProperty("local.server.port"));
 	}
 
@@ -85,7 +93,7 @@ final class Instances {
 		HttpRequest request = HttpRequest.newBuilder(instance.resolve("/api/products")).build();
 		try {
 			return this.client.sendAsync(request, BodyHandlers.discarding())
-				.get(3, TimeUnit.SECONDS)
+				.get(10, TimeUnit.SECONDS)
 				.statusCode() == HttpStatus.OK.value();
 		}
 		catch (InterruptedException ex) {

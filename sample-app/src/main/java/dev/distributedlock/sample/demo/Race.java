@@ -17,6 +17,7 @@ package dev.distributedlock.sample.demo;
 
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 
 import dev.distributedlock.sample.product.StockLevel;
 
@@ -28,10 +29,11 @@ import dev.distributedlock.sample.product.StockLevel;
  * @param bought how many buyers were successful
  * @param rejected how many buyers were told that the product is sold out
  * @param failed how many buyers got another response, or none
+ * @param failures how many buyers failed, by reason
  * @param millis how long the race took
- * @param instances the instances that made sales
+ * @param instances the instances that the buyers were sent to
  * @param stock the stock in the database afterwards
  */
-record Race(boolean locked, int purchases, long bought, long rejected, long failed, long millis, List<URI> instances,
-		StockLevel stock) {
+record Race(boolean locked, int purchases, long bought, long rejected, long failed, Map<String, Long> failures,
+		long millis, List<URI> instances, StockLevel stock) {
 }

@@ -84,10 +84,11 @@ final class SlowPurchaseController {
 			purchase = sell(sku, holdFor, accident, lease);
 		}
 		catch (LockLostException ex) {
-			throw lost(sku, lease, "the write was accepted because no holder with a larger token had started yet", ex);
+			throw lost(sku, lease, true, "the write was accepted because no holder with a larger token had started yet",
+					ex);
 		}
 		catch (StaleTokenException ex) {
-			throw lost(sku, lease, "nothing was written. " + ex.getMessage(), ex);
+			throw lost(sku, lease, false, "nothing was written. " + ex.getMessage(), ex);
 		}
 		return purchase;
 	}
@@ -101,10 +102,10 @@ final class SlowPurchaseController {
 		return new SlowPurchase(sku, left, this.instance, lease.token(), holdFor);
 	}
 
-	private RejectedException lost(String sku, LockLease lease, String outcome, Exception cause) {
+	private RejectedException lost(String sku, LockLease lease, boolean written, String outcome, Exception cause) {
 		RejectedException rejected = new RejectedException(HttpStatus.CONFLICT, "Lock lost",
 				"The lock of '" + sku + "' was lost while it was held; " + outcome, cause);
-		Map.of("seller", this.instance, "token", lease.token(), "leaseLost", true)
+		Map.of("seller", this.instance, "token", lease.token(), "leaseLost", true, "written", written)
 			.forEach((name, value) -> rejected.getBody().setProperty(name, value));
 		return rejected;
 	}

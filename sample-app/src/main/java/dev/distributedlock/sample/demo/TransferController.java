@@ -15,11 +15,7 @@
  */
 package dev.distributedlock.sample.demo;
 
-import java.net.URI;
-import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 import dev.distributedlock.LockDeadlockException;
 import dev.distributedlock.LockKey;
@@ -31,7 +27,6 @@ import dev.distributedlock.sample.ShopProperties;
 import dev.distributedlock.sample.Work;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
-import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -52,32 +47,15 @@ final class TransferController {
 
 	private final LockMonitor monitor;
 
-	private final Instances instances;
-
 	private final Work work;
 
 	private final String instance;
 
-	TransferController(LockRegistry locks, LockMonitor monitor, Instances instances, Work work,
-			ShopProperties properties) {
+	TransferController(LockRegistry locks, LockMonitor monitor, Work work, ShopProperties properties) {
 		this.locks = locks;
 		this.monitor = monitor;
-		this.instances = instances;
 		this.work = work;
 		this.instance = properties.instance();
-	}
-
-	/**
-	 * Starts a transfer here and the opposite one on another instance, if there is one.
-	 */
-	@PostMapping(path = "/api/transfers/opposite", produces = MediaType.APPLICATION_JSON_VALUE)
-	String opposite() {
-		List<URI> all = this.instances.all();
-		CompletableFuture<HttpResponse<String>> there = this.instances
-			.post(all.get(all.size() - 1).resolve("/api/transfers?from=bob&to=alice"));
-		CompletableFuture<HttpResponse<String>> here = this.instances
-			.post(all.get(0).resolve("/api/transfers?from=alice&to=bob"));
-		return "[" + here.join().body() + "," + there.join().body() + "]";
 	}
 
 	@PostMapping("/api/transfers")

@@ -45,7 +45,8 @@ import org.slf4j.LoggerFactory;
  * The server itself can be killed, too. Each instance checks every second, and the first
  * one that finds no server starts another one on the same port. Without persistence, the
  * locks are then lost. The fencing tokens keep increasing because they are based on the
- * clock.
+ * clock. A server that is only paused or slow is not replaced, because it still has the
+ * port.
  */
 final class EmbeddedServer implements AutoCloseable {
 
@@ -118,7 +119,7 @@ final class EmbeddedServer implements AutoCloseable {
 
 	private void check() {
 		try {
-			if (!this.program.responds()) {
+			if (!this.program.responds() && this.guard.server().isEmpty()) {
 				startUnlessRunning();
 			}
 		}
@@ -130,10 +131,8 @@ final class EmbeddedServer implements AutoCloseable {
 	private void startUnlessRunning() throws IOException {
 		starting.lock();
 		try (FileChannel file = openStartLock(); FileLock exclusive = file.lock()) {
-			if (exclusive.isValid() && !this.program.responds() && this.left.getCount() > 0) {
-				this.guard.start();
-				awaitResponse();
-				logger.info("Started {} on this machine", this.program);
+			if (exclusive.isValid()) {
+				ensureResponding();
 			}
 		}
 		finally {
@@ -141,11 +140,27 @@ final class EmbeddedServer implements AutoCloseable {
 		}
 	}
 
+	/** Requires the start lock. */
+	private void ensureResponding() throws IOException {
+		if (this.program.responds() || this.left.getCount() == 0) {
+			return;
+		}
+		// A second server would overwrite the process id of the first one, and then exit.
+		boolean absent = this.guard.server().isEmpty();
+		if (absent) {
+			this.guard.start();
+		}
+		awaitResponse();
+		if (absent) {
+			logger.info("Started {} on this machine", this.program);
+		}
+	}
+
 	/**
-	 * Stops the server for a while. No instance restarts it in the meantime, because that
-	 * requires the lock that this method holds.
+	 * Stops the server for a while, and starts it again. No instance restarts it in the
+	 * meantime, because that requires the lock that this method holds.
 	 * @param time how long the server stays down
-	 * @throws IOException if it cannot be stopped
+	 * @throws IOException if it cannot be stopped or started
 	 * @throws InterruptedException if the current thread is interrupted
 	 */
 	void stopFor(Duration time) throws IOException, InterruptedException {
@@ -155,6 +170,7 @@ final class EmbeddedServer implements AutoCloseable {
 				this.guard.stop();
 				logger.info("Stopped {} for {} s", this.program, time.toSeconds());
 				this.left.await(time.toNanos(), TimeUnit.NANOSECONDS);
+				ensureResponding();
 			}
 		}
 		finally {

@@ -18,9 +18,11 @@ package dev.distributedlock.sample.embedded;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Starts a server under a small shell script, which stops it once no instance holds the
@@ -40,13 +42,15 @@ final class ServerGuard {
 			exec 3<"$pipe"
 			sh -c 'echo $$ >"$0"; exec "$@"' "$pid" "$@" </dev/null >/dev/null 2>&1 &
 			server=$!
-			{ while read -r line; do :; done <&3; kill "$server"; } >/dev/null 2>&1 &
+			{ while read -r line; do :; done <&3; kill "$server"; kill -CONT "$server"; } >/dev/null 2>&1 &
 			reader=$!
 			wait "$server"
 			kill "$reader" 2>/dev/null
 			""";
 
 	private static final String SHELL = "/bin/sh";
+
+	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
 	private final ServerProgram program;
 
@@ -125,12 +129,17 @@ final class ServerGuard {
 	/**
 	 * Stops the server, regardless of which instance started it, and waits for it to
 	 * exit.
+	 * @throws IOException if no instance has started a server that is still running
 	 */
-	void stop() {
-		server().ifPresent((server) -> {
-			server.destroy();
-			server.onExit().join();
-		});
+	void stop() throws IOException {
+		ProcessHandle server = server()
+			.orElseThrow(() -> new IOException("The shop knows of no process of its own on port " + this.program.port()
+					+ ". Stop the store manually"));
+		server.destroy();
+		// A paused server does not handle the signal.
+		server.onExit().completeOnTimeout(server, STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
+		server.destroyForcibly();
+		server.onExit().join();
 	}
 
 	/**

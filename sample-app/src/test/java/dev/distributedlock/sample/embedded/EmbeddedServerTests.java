@@ -19,10 +19,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.ForkJoinPool;
 
+import dev.distributedlock.testsupport.Platform;
 import dev.distributedlock.testsupport.RedisServer;
 import dev.distributedlock.testsupport.RedisVersion;
 import org.awaitility.Awaitility;
@@ -35,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.mock.env.MockEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 class EmbeddedServerTests {
 
@@ -91,6 +94,40 @@ class EmbeddedServerTests {
 			redis.close();
 			Awaitility.await("it is started again").atMost(Duration.ofSeconds(30)).until(this.program::responds);
 			assertThat(other).isNotNull();
+		}
+		awaitEnd();
+	}
+
+	@Test
+	void pausedServerIsNotReplacedButCanBeRestarted() throws Exception {
+		assumeRedis();
+		try (EmbeddedServer redis = EmbeddedServer.join(this.program, this.directory)) {
+			Path file = this.directory.resolve(this.port + ".pid");
+			String pid = Files.readString(file);
+			ProcessHandle paused = new ServerGuard(this.program, this.directory).server().orElseThrow();
+			Platform.signal("-STOP", paused.pid());
+			try {
+				Awaitility.await("the watch, which looks every second, starts no second server")
+					.during(Duration.ofSeconds(4))
+					.atMost(Duration.ofSeconds(20))
+					.until(() -> Files.readString(file).equals(pid));
+				redis.stopFor(Duration.ZERO);
+				assertThat(paused.isAlive()).isFalse();
+				assertThat(this.program.responds()).isTrue();
+			}
+			finally {
+				paused.destroyForcibly();
+			}
+		}
+		awaitEnd();
+	}
+
+	@Test
+	void restartFailsIfTheProcessOfTheServerIsUnknown() throws IOException {
+		assumeRedis();
+		try (EmbeddedServer redis = EmbeddedServer.join(this.program, this.directory)) {
+			Files.delete(this.directory.resolve(this.port + ".pid"));
+			assertThatIOException().isThrownBy(() -> redis.stopFor(Duration.ZERO)).withMessageContaining("port");
 		}
 		awaitEnd();
 	}

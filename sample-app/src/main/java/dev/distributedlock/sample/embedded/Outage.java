@@ -17,39 +17,61 @@ package dev.distributedlock.sample.embedded;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.CancellationException;
 
 import dev.distributedlock.sample.RejectedException;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpStatus;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.ResponseStatus;
-import org.springframework.web.bind.annotation.RestController;
+import org.springframework.stereotype.Component;
 
 /**
- * <strong>Demo only.</strong> Stops the embedded lock server for three seconds. Responds
- * when the outage is over.
+ * <strong>Demo only.</strong> Stops the embedded lock server for three seconds.
  */
-@RestController
-final class OutageController {
+@Component
+public final class Outage {
 
-	private static final Duration OUTAGE = Duration.ofSeconds(3);
+	private static final Duration LENGTH = Duration.ofSeconds(3);
 
 	private final ObjectProvider<EmbeddedServer> servers;
 
-	OutageController(ObjectProvider<EmbeddedServer> servers) {
+	Outage(ObjectProvider<EmbeddedServer> servers) {
 		this.servers = servers;
 	}
 
-	@PostMapping("/api/store/outages")
-	@ResponseStatus(HttpStatus.NO_CONTENT)
-	void outage() throws IOException, InterruptedException {
+	/**
+	 * Checks that there is a server to stop.
+	 * @throws RejectedException if there is none
+	 */
+	public void ensurePossible() {
+		server();
+	}
+
+	/**
+	 * Stops the server, and returns when a new one responds.
+	 * @throws RejectedException if the server was not restarted
+	 */
+	public void happen() {
+		try {
+			server().stopFor(LENGTH);
+		}
+		catch (IOException ex) {
+			throw new RejectedException(HttpStatus.CONFLICT, "Not restarted",
+					"The lock store was not restarted. " + ex.getMessage(), ex);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new CancellationException("Interrupted while the lock store was stopped");
+		}
+	}
+
+	private EmbeddedServer server() {
 		EmbeddedServer own = this.servers.getIfUnique();
 		if (own == null) {
 			throw new RejectedException(HttpStatus.CONFLICT, "Not possible now",
 					"The locks are not in a single server that the shop starts itself. Stop the store manually");
 		}
-		own.stopFor(OUTAGE);
+		return own;
 	}
 
 }
