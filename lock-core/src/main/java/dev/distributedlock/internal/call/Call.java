@@ -283,7 +283,7 @@ public final class Call {
 	}
 
 	private boolean has(State reached) {
-		return this.state.get().compareTo(reached) >= 0;
+		return Objects.requireNonNull(this.state.get()).compareTo(reached) >= 0;
 	}
 
 	/**
