@@ -258,12 +258,21 @@ class TransactionLockVisibilityTests {
 	@Test
 	void eachPropertyThatCannotApplyFailsAtStartup() {
 		List<String> properties = Stream.of(LockProperties.class.getRecordComponents())
-			.filter((option) -> !List.of("waitTime", "maxWaiting").contains(option.getName()))
+			.filter((option) -> !List.of("waitTime", "maxWaiting", "maxKeys").contains(option.getName()))
 			.flatMap((option) -> Stream.of(property("savings", option), property("tips", option)))
 			.toList();
 		this.runner.withPropertyValues(properties.toArray(String[]::new))
 			.run((context) -> assertThat(properties).allSatisfy((property) -> assertThat(context).getFailure()
 				.hasMessageContainingAll(property.substring(0, property.indexOf('=')), "Bank.withdraw", "Remove")));
+	}
+
+	@Test
+	void limitOfKeysIsRejectedOnlyForARow() {
+		this.runner.withPropertyValues("distributed-lock.locks.savings.max-keys=500")
+			.run((context) -> assertThat(context).hasNotFailed());
+		this.runner.withPropertyValues("distributed-lock.locks.tips.max-keys=500")
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContainingAll("distributed-lock.locks.tips.max-keys", "Remove"));
 	}
 
 	@Test

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
@@ -54,6 +55,7 @@ final class LockTimesCheck implements StartupCheck {
 		mistakes.collect(this.operations.locks(), (lock) -> {
 			if (lock.inTransaction()) {
 				rejectLeaseProperties(lock, settings);
+				rejectKeyLimitOfRow(lock, settings);
 			}
 			else {
 				check(lock, settings);
@@ -73,11 +75,26 @@ final class LockTimesCheck implements StartupCheck {
 		}
 	}
 
+	private void rejectKeyLimitOfRow(DeclaredLock lock, LockSettings settings) {
+		String name = lock.definition().name();
+		if (settings.configured(name).maxKeys() != null
+				&& withPropertiesOf(name).allMatch((other) -> other.declaration().annotation().equals("@Idempotent"))) {
+			throw lock.declaration()
+				.invalid("the lock '" + name + "'",
+						"is one row, however many values its key has, so distributed-lock.locks." + name
+								+ ".max-keys cannot apply",
+						"Remove this property.");
+		}
+	}
+
 	private boolean sharesPropertiesWithLease(String name) {
+		return withPropertiesOf(name).anyMatch((lock) -> !lock.inTransaction());
+	}
+
+	private Stream<DeclaredLock> withPropertiesOf(String name) {
+		String canonical = LockSettings.canonicalName(name);
 		return this.operations.locks()
-			.filter((lock) -> !lock.inTransaction())
-			.map((lock) -> LockSettings.canonicalName(lock.definition().name()))
-			.anyMatch(LockSettings.canonicalName(name)::equals);
+			.filter((lock) -> LockSettings.canonicalName(lock.definition().name()).equals(canonical));
 	}
 
 	private void check(DeclaredLock lock, LockSettings settings) {
