@@ -358,7 +358,7 @@ final class Acquirer implements LockBatches.Factory {
 		boolean explicit = request.options().warnAfter() != null
 				|| this.settings.configured(request.name()).warnAfter() != null;
 		OverdueLimit enclosing = (caller
-			.findEnclosing(DefaultLockLease.class::isInstance) instanceof DefaultLockLease outer)
+			.findEnclosing((lease) -> lease instanceof DefaultLockLease) instanceof DefaultLockLease outer)
 					? outer.section().waiter.call.warnAfter() : null;
 		return OverdueLimit.of(resolved, explicit, enclosing);
 	}

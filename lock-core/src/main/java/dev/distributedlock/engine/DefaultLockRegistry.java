@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 import dev.distributedlock.Deadlock;
@@ -87,6 +88,8 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 
 	private final StoreGateway gateway;
 
+	private final LongSupplier clock;
+
 	private final Engine engine;
 
 	private final LockTable locks;
@@ -121,6 +124,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 		EventDispatcher listeners = new EventDispatcher(all.toList(),
 				new EventQueue((this.time == this.timer) ? this.eventThread : this.time), threads);
 		this.gateway = new StoreGateway(builder.store, builder.storeName, this.time, timeout, rejections, listeners);
+		this.clock = this.gateway.gate()::nanos;
 		HandOver handOver = new HandOver(builder.maxPasses, builder.maxPassTime, builder.asynchronousRelease);
 		Policy policy = new Policy(builder.instance, handOver, TimedWaits.nanos(timeout), this.gateway.traits(),
 				this.time::jitter, builder.mdc ? builder.keys : null);
@@ -182,7 +186,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 
 	/** Takes over the arguments that have passed a decorator, if there is one. */
 	private DecoratedRegistry.Arguments forwarded() {
-		return DecoratedRegistry.arrive(this.settings, this.gateway.gate()::nanos);
+		return DecoratedRegistry.arrive(this.settings, this.clock);
 	}
 
 	/**
@@ -194,7 +198,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 	public LockSequence sequence(List<LockRequest> requests) {
 		KeyLimit.check(requests, this.settings);
 		boolean oneSpan = this.tracer != LockTracer.NONE && requests.size() > 1;
-		return new LockSequence(new Source(oneSpan), requests).limitedBy(this.settings, this.gateway.gate()::nanos)
+		return new LockSequence(new Source(oneSpan), requests).limitedBy(this.settings, this.clock)
 			.batchedBy(this.acquirer)
 			.tracedBy(oneSpan ? this.tracer : LockTracer.NONE);
 	}

@@ -65,6 +65,13 @@ public final class Call {
 	 */
 	private static final Duration RESULT_DELAY = Duration.ofMillis(100);
 
+	/**
+	 * Stands for each blocking call of a thread without leases, because such a call never
+	 * changes.
+	 */
+	private static final Call OUTERMOST = new Call(Kind.BLOCKING, List.of(), Enclosing.NONE, CallTransaction.NONE,
+			null);
+
 	private final Kind kind;
 
 	final Enclosing parent;
@@ -102,12 +109,13 @@ public final class Call {
 	 */
 	volatile @Nullable BooleanSupplier unconfinedLoop;
 
-	private Call(Kind kind, List<LockRequest> requests, Enclosing parent, CallTransaction transaction) {
+	private Call(Kind kind, List<LockRequest> requests, Enclosing parent, CallTransaction transaction,
+			@Nullable ThreadLeases thread) {
 		this.kind = kind;
 		this.parent = parent;
 		this.transaction = transaction;
 		this.access = LeaseAccess.forAll(requests, kind, parent.leases(), transaction);
-		this.heldByThread = ThreadLeases.heldDuringWait(kind == Kind.BLOCKING);
+		this.heldByThread = (thread != null) ? thread.heldDuringWait(kind == Kind.BLOCKING) : null;
 	}
 
 	/**
@@ -115,7 +123,9 @@ public final class Call {
 	 * @return the call, which only this thread may pass to a registry
 	 */
 	public static Call blocking() {
-		return new Call(Kind.BLOCKING, List.of(), Enclosing.NONE, CallTransaction.NONE);
+		ThreadLeases thread = ThreadLeases.find();
+		return (thread != null) ? new Call(Kind.BLOCKING, List.of(), Enclosing.NONE, CallTransaction.NONE, thread)
+				: OUTERMOST;
 	}
 
 	/**
@@ -127,7 +137,7 @@ public final class Call {
 	 * @return the call
 	 */
 	public static Call ofMethod(List<LockRequest> requests, Enclosing parent, CallTransaction transaction) {
-		return new Call(Kind.ASYNC_METHOD, requests, parent, transaction);
+		return new Call(Kind.ASYNC_METHOD, requests, parent, transaction, ThreadLeases.find());
 	}
 
 	/**
@@ -138,7 +148,7 @@ public final class Call {
 	 * @return the call
 	 */
 	public static Call detached(List<LockRequest> requests, Enclosing parent) {
-		return new Call(Kind.DETACHED, requests, parent, CallTransaction.NONE);
+		return new Call(Kind.DETACHED, requests, parent, CallTransaction.NONE, ThreadLeases.find());
 	}
 
 	/**
@@ -156,7 +166,7 @@ public final class Call {
 	 * @return the call
 	 */
 	public static Call ofCandidate(LockRequest request) {
-		return new Call(Kind.CANDIDATE, List.of(request), Enclosing.NONE, CallTransaction.NONE);
+		return new Call(Kind.CANDIDATE, List.of(request), Enclosing.NONE, CallTransaction.NONE, ThreadLeases.find());
 	}
 
 	/**
@@ -165,9 +175,11 @@ public final class Call {
 	 * @return the leases
 	 */
 	public LeaseAccess access(LockKey key) {
+		if (this.kind == Kind.BLOCKING) {
+			return (this != OUTERMOST) ? LeaseAccess.of(key, this.kind, List.of(), this.transaction) : LeaseAccess.NONE;
+		}
 		LeaseAccess known = this.access.get(key);
-		return (known != null) ? known : LeaseAccess.of(key, (this.kind != Kind.BLOCKING) ? Kind.DETACHED : this.kind,
-				List.of(), this.transaction);
+		return (known != null) ? known : LeaseAccess.of(key, Kind.DETACHED, List.of(), this.transaction);
 	}
 
 	/**
@@ -176,9 +188,10 @@ public final class Call {
 	 * @return a lease of the parent or of the current thread, or {@code null} for none
 	 */
 	public @Nullable LockLease findEnclosing(Predicate<LockLease> condition) {
-		for (LockLease lease : this.parent.leases()) {
-			if (condition.test(lease)) {
-				return lease;
+		List<LockLease> inherited = this.parent.leases();
+		for (int i = 0; i < inherited.size(); i++) {
+			if (condition.test(inherited.get(i))) {
+				return inherited.get(i);
 			}
 		}
 		return CallContext.find(condition);

@@ -139,7 +139,8 @@ public record LeaseAccess(List<Shared> shared, List<LockLease> ofThreadTransacti
 	 * @return {@code true} if it needs a grant of its own
 	 */
 	public boolean isEmpty() {
-		return NONE.equals(this);
+		return this.shared.isEmpty() && this.ofThreadTransaction.isEmpty() && this.transaction == CallTransaction.NONE
+				&& this.ownHolder == null;
 	}
 
 	/**

@@ -140,21 +140,17 @@ final class ThreadLeases {
 	}
 
 	/**
-	 * Returns the leases of the current thread that stay held while a call waits, without
+	 * Returns the leases that stay held while a call of this thread waits, without
 	 * listing them yet.
 	 * @param blocking whether the thread itself waits. Otherwise only the leases of its
 	 * coroutine count: other code may release its locks before the call has its own
 	 * @return a supplier that any thread may call, or {@code null} if there are none
 	 */
-	static @Nullable Supplier<List<LockLease>> heldDuringWait(boolean blocking) {
-		ThreadLeases thread = find();
-		if (thread == null) {
-			return null;
-		}
+	@Nullable Supplier<List<LockLease>> heldDuringWait(boolean blocking) {
 		if (blocking) {
-			return thread.hasEntries() ? thread::includingHidden : null;
+			return hasEntries() ? this::includingHidden : null;
 		}
-		List<LockLease> ofCoroutine = thread.ofCoroutine();
+		List<LockLease> ofCoroutine = ofCoroutine();
 		return ofCoroutine.isEmpty() ? null : () -> ofCoroutine;
 	}
 
