@@ -49,8 +49,7 @@ final class TransactionLine {
 	 */
 
 	// Waiting on a monitor would pin a virtual thread's carrier thread. With a fair lock,
-	// calls
-	// for different keys would wake each other all the time.
+	// calls for different keys would wake each other all the time.
 	private final ReentrantLock access = new ReentrantLock();
 
 	/** Calls wait separately for each key, so that a release wakes only one of them. */
