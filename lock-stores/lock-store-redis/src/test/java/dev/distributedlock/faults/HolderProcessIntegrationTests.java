@@ -146,6 +146,7 @@ class HolderProcessIntegrationTests {
 			awaitQueue(2);
 			// The holder subscribes, too, when it has held the lock for a second.
 			awaitSubscriptions(3);
+			awaitAttemptsWithASubscription(2);
 			waiter.signal("-KILL");
 			awaitSubscriptions(2);
 			lease.close();
@@ -161,6 +162,18 @@ class HolderProcessIntegrationTests {
 			.atMost(Duration.ofSeconds(30))
 			.until(() -> ((List<?>) this.redis.send("PUBSUB", "CHANNELS", this.keys.prefix() + "*"))
 				.size() == instances);
+	}
+
+	/** Until such an attempt, Redis takes a waiter for one that cannot subscribe. */
+	private void awaitAttemptsWithASubscription(int instances) {
+		Awaitility.await("instances that have made an attempt with a subscription")
+			.atMost(Duration.ofSeconds(30))
+			.until(() -> this.keys.on(this.redis)
+				.stream()
+				.filter((key) -> key.contains(":asked:"))
+				.flatMap((key) -> ((List<?>) this.redis.send("HKEYS", key)).stream())
+				.filter((note) -> note.toString().startsWith("+"))
+				.count() == instances);
 	}
 
 	private void awaitQueue(int waiting) {
