@@ -117,10 +117,7 @@ final class ScalePage {
 						| --- | --- | ---: | ---: | ---: | ---: | ---: | ---: |
 						""");
 		for (Row row : rows) {
-			boolean largest = rows.stream()
-				.filter((other) -> other.matches(row, Column.STORE))
-				.noneMatch((other) -> other.number(Column.INSTANCES) > row.number(Column.INSTANCES));
-			if (largest && row.number(Column.RTT_US) > 0) {
+			if (hasDetails(rows, row)) {
 				String store = ScaleCharts.title(row, Column.STORE) + ", " + row.text(Column.INSTANCES) + " instances, "
 						+ ScaleCharts.roundTrip(row);
 				table.append(String.join(" | ", "| " + (row.isOurs() ? store : ""),
@@ -134,7 +131,16 @@ final class ScalePage {
 		return table.toString();
 	}
 
-	/** Returns a line for each scenario and number of instances behind the proxy. */
+	private static boolean hasDetails(List<Row> rows, Row row) {
+		return row.text(Column.SCENARIO).equals(Row.HOT_KEY) && row.number(Column.RTT_US) > 0
+				&& rows.stream()
+					.filter((other) -> other.matches(row, Column.STORE, Column.SCENARIO))
+					.noneMatch((other) -> other.number(Column.INSTANCES) > row.number(Column.INSTANCES));
+	}
+
+	/**
+	 * Returns a line for each other scenario and number of instances behind the proxy.
+	 */
 	private static String mySqlTable(List<Row> rows) {
 		StringBuilder table = new StringBuilder(
 				"""
@@ -142,7 +148,8 @@ final class ScalePage {
 						| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |
 						""");
 		for (Row row : rows) {
-			if (row.isOurs() && row.text(Column.STORE).equals(MYSQL) && row.number(Column.RTT_US) > 0) {
+			if (row.isOurs() && row.text(Column.STORE).equals(MYSQL) && row.number(Column.RTT_US) > 0
+					&& !hasDetails(rows, row)) {
 				Row shedLock = peer(rows, row, "ShedLock");
 				table.append(String.join(" | ", "| " + row.text(Column.SCENARIO) + ", " + ScaleCharts.roundTrip(row),
 						row.text(Column.INSTANCES), rate(row), rate(peer(rows, row, "GET_LOCK")),
