@@ -40,7 +40,7 @@ import org.springframework.transaction.support.ResourceHolderSupport;
  * If a subscriber cancels while this transaction is suspended, Spring rolls back both
  * transactions at the same time, in one context. It then does not find this synchronization, and
  * never calls it again. So once it has been suspended, it watches for the two remaining signs of the
- * end: a resource has been cleared, or nothing refers to the context any more.
+ * end: its resources have been cleared, or nothing refers to the context any more.
  */
 final class ReactiveKeptLocks implements TransactionSynchronization, Ordered {
 
@@ -68,7 +68,6 @@ final class ReactiveKeptLocks implements TransactionSynchronization, Ordered {
 			.stream()
 			.filter(ResourceHolderSupport.class::isInstance)
 			.map(ResourceHolderSupport.class::cast)
-			.filter(ResourceHolderSupport::isSynchronizedWithTransaction)
 			.toList();
 		this.locks = locks;
 		this.ended = ended;
@@ -90,6 +89,9 @@ final class ReactiveKeptLocks implements TransactionSynchronization, Ordered {
 			this.locks.setSuspended(true);
 			this.locks.committedMeanwhile();
 			if (this.stopWatching == null) {
+				// R2dbcTransactionManager resets this flag at the end, but does not set
+				// it.
+				this.resources.forEach((resource) -> resource.setSynchronizedWithTransaction(true));
 				watch();
 			}
 		});

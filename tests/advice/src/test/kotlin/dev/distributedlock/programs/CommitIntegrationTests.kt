@@ -34,10 +34,13 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource
 import org.springframework.jdbc.support.JdbcTransactionManager
 import org.springframework.r2dbc.connection.R2dbcTransactionManager
 import org.springframework.r2dbc.core.DatabaseClient
+import org.springframework.transaction.reactive.TransactionContext
+import org.springframework.transaction.reactive.TransactionContextManager
 import org.springframework.transaction.reactive.TransactionalOperator
 import org.springframework.transaction.support.TransactionTemplate
 import reactor.core.publisher.Flux
 import reactor.core.publisher.Mono
+import java.lang.ref.Reference
 import java.time.Duration
 import java.util.concurrent.CompletableFuture
 import java.util.concurrent.atomic.AtomicInteger
@@ -104,6 +107,25 @@ internal class CommitIntegrationTests {
 	}
 
 	@Test
+	fun lockIsReleasedIfItsTransactionIsCanceledWhileAnotherOneCommits() = withDatabase { application ->
+		val plain = application.locked(Mode.EXCLUSIVE, Propagation.NONE)
+		val callee = application.unlocked(Propagation.REQUIRES_NEW)
+		val calls = mapOf<String, (List<String>) -> Mono<*>>(
+			"Mono" to { key -> plain.mono(key, callee.mono(key, deposit(key))) },
+			"suspending" to { key -> mono { plain.suspending(key) { callee.suspending(key) { deposit(key).awaitSingleOrNull() } } } },
+		)
+		calls.forEach { (name, call) ->
+			// Stays reachable, so that the garbage collector does not end the transaction.
+			val context = CompletableFuture<TransactionContext>()
+			cancelDuringTheCommit(application, name, canceled = { context.join().resources.isEmpty() }) { key ->
+				TransactionalOperator.create(application.reactiveManager)
+					.transactional(TransactionContextManager.currentContext().doOnNext(context::complete).then(call(key)))
+			}
+			Reference.reachabilityFence(context)
+		}
+	}
+
+	@Test
 	fun futuresOfOneTransactionDepositOneAfterAnother() = withDatabase { application ->
 		val key = newAccount()
 		val bean = application.locked(Mode.EXCLUSIVE, Propagation.NONE)
@@ -119,6 +141,7 @@ internal class CommitIntegrationTests {
 		application: Application,
 		name: String,
 		stop: (() -> Unit)? = null,
+		canceled: () -> Boolean = { true },
 		call: (List<String>) -> Mono<*>,
 	) {
 		val key = newAccount()
@@ -127,6 +150,7 @@ internal class CommitIntegrationTests {
 			val first = call(key).toFuture()
 			eventually().until { waiting("advisory") }
 			if (stop != null) stop() else first.cancel(false)
+			eventually().until(canceled)
 			CompletableFuture.runAsync({
 				application.locked(Mode.EXCLUSIVE, Propagation.NONE).method(key) { depositBlocking(key) }
 			}, Application.THREADS).also {
