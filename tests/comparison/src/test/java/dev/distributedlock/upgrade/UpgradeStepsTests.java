@@ -15,29 +15,22 @@
  */
 package dev.distributedlock.upgrade;
 
-import java.lang.annotation.Retention;
-import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 import dev.distributedlock.LockBusyException;
-import dev.distributedlock.LockContext;
 import dev.distributedlock.LockDeadlockException;
-import dev.distributedlock.LockKey;
 import dev.distributedlock.LockOperations;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.annotation.WhenBusy;
 import dev.distributedlock.idempotency.Idempotent;
 import dev.distributedlock.idempotency.ResultNotReplayableException;
-import dev.distributedlock.internal.Sha256;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
@@ -46,24 +39,13 @@ import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
 import org.aspectj.lang.annotation.Aspect;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-import org.springframework.beans.factory.support.BeanDefinitionRegistry;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.context.annotation.ImportCandidates;
-import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.annotation.AliasFor;
 import org.springframework.core.annotation.Order;
-import org.springframework.core.env.StandardEnvironment;
-import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.http.ResponseEntity;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.TransactionDefinition;
@@ -75,23 +57,19 @@ import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Follows the upgrade steps in {@code CHANGELOG.md} that the tests of a feature do not
  * follow already. If the former program fails now, a test first shows that failure. The
- * steps for coroutines and reactive commits are in the class of the same name in
+ * steps for mistakes that fail at startup are in {@link StartupStepsTests}. Those for
+ * coroutines and reactive commits are in the class of the same name in
  * {@code tests/advice}.
  */
 class UpgradeStepsTests {
 
 	private static final Duration PATIENCE = Duration.ofSeconds(30);
-
-	private static final String WITHOUT_DATABASE = "redis|jdbc|jpa|hibernate|idempotency|jackson";
-
-	private static final String WITHOUT_JPA = "redis|jpa|hibernate";
 
 	private static ConfigurableApplicationContext shop;
 
@@ -107,7 +85,8 @@ class UpgradeStepsTests {
 
 	@BeforeAll
 	static void start() {
-		shop = application("redis|data\\.jpa", Bookings.class, Payments.class, Masking.class, Postponing.class).run();
+		shop = Applications.without("redis|data\\.jpa", Bookings.class, Payments.class, Masking.class, Postponing.class)
+			.run();
 		bookings = shop.getBean(Bookings.class);
 		payments = shop.getBean(Payments.class);
 		locks = shop.getBean(LockOperations.class);
@@ -118,11 +97,6 @@ class UpgradeStepsTests {
 	@AfterAll
 	static void stop() {
 		shop.close();
-	}
-
-	@AfterEach
-	void forgetSecret() {
-		Sha256.useSecret(null);
 	}
 
 	@Test
@@ -266,92 +240,6 @@ class UpgradeStepsTests {
 		assertThat(runs).hasValue(1);
 	}
 
-	@Test
-	void composedLockGetsANameOrAnAlias() {
-		assertFailsAtStartup(application(WITHOUT_DATABASE, UnnamedImports.class), "'audit' has no effect on its lock");
-		try (ConfigurableApplicationContext context = application(WITHOUT_DATABASE, Imports.class).run()) {
-			assertThat(context.getBean(Imports.class).named("a.csv")).isEqualTo(LockKey.of("imports"));
-			assertThat(context.getBean(Imports.class).aliased("a.csv").value()).contains("a.csv");
-		}
-	}
-
-	@Test
-	void variableThatResemblesTheSecretIsRenamed() {
-		assertFailsAtStartup(withVariable("DISTRIBUTED_LOCK_SECRET_NAME"), "DISTRIBUTED_LOCK_SECRET_NAME");
-		withVariable("SHOP_LOCK_SECRET_NAME").run().close();
-	}
-
-	@Test
-	void parameterIsWrittenAsATemplate() {
-		assertFailsAtStartup(application(WITHOUT_DATABASE, QuotedParameter.class), "order-#{#id}");
-		assertThat(bookings.template(7)).isEqualTo(LockKey.of("orders", "order-7"));
-	}
-
-	@Test
-	void differentLocksGetUnrelatedNames() {
-		assertThat(bookings.user(7)).isNotEqualTo(bookings.newsletter(7));
-	}
-
-	@Test
-	void lockIsTransactionScopedOnAllOfItsMethodsOrHasAnotherName() {
-		assertFailsAtStartup(application(WITHOUT_JPA, MixedSavings.class), "inTransaction");
-		try (ConfigurableApplicationContext context = application(WITHOUT_JPA, Savings.class).run()) {
-			Savings savings = context.getBean(Savings.class);
-			assertThat(List.of(savings.withdraw(1), savings.deposit(1), savings.report(1))).containsOnly(1L);
-		}
-	}
-
-	@Test
-	void unresolvedSecretIsListedInTheOtherSecrets() {
-		String database = "spring.datasource.url=jdbc:h2:mem:upgraded-secret;DB_CLOSE_DELAY=-1";
-		Supplier<SpringApplicationBuilder> application = () -> application(WITHOUT_JPA, Charges.class)
-			.properties(database, "distributed-lock.secret=${SHOP_SECRET}");
-		assertFailsAtStartup(application.get(), "placeholder without a value");
-		// Earlier versions did not have this check.
-		try (ConfigurableApplicationContext former = application.get()
-			.initializers((context) -> context.addBeanFactoryPostProcessor((beans) -> ((BeanDefinitionRegistry) beans)
-				.removeBeanDefinition("dev.distributedlock.fingerprintSecret")))
-			.run()) {
-			former.getBean(Charges.class).charge("key", () -> 1);
-		}
-		try (ConfigurableApplicationContext changed = application.get()
-			.properties("SHOP_SECRET=the intended secret",
-					"distributed-lock.idempotency.other-secrets[0]=\\${SHOP_SECRET}")
-			.run()) {
-			assertThat(changed.getBean(Charges.class).charge("key", () -> 2)).isOne();
-		}
-	}
-
-	private static SpringApplicationBuilder withVariable(String name) {
-		StandardEnvironment environment = new StandardEnvironment();
-		environment.getPropertySources()
-			.addFirst(new SystemEnvironmentPropertySource("test-systemEnvironment", Map.of(name, "shop-locks")));
-		return application(WITHOUT_DATABASE).environment(environment);
-	}
-
-	private static void assertFailsAtStartup(SpringApplicationBuilder application, String message) {
-		assertThatException().isThrownBy(() -> application.run().close()).withStackTraceContaining(message);
-	}
-
-	private static SpringApplicationBuilder application(String excludedPackages, Class<?>... beans) {
-		String excluded = ImportCandidates.load(AutoConfiguration.class, null)
-			.getCandidates()
-			.stream()
-			.filter((name) -> name.matches(".*\\.(" + excludedPackages + ")\\..*"))
-			.collect(Collectors.joining(","));
-		return new SpringApplicationBuilder(Root.class).sources(beans)
-			.registerShutdownHook(false)
-			.web(WebApplicationType.NONE)
-			.properties("spring.main.banner-mode=off", "distributed-lock.store=in-memory")
-			// Takes precedence over the system property of .ci/older-boot.
-			.initializers(TestPropertyValues.of("spring.autoconfigure.exclude=" + excluded)::applyTo);
-	}
-
-	@EnableAutoConfiguration
-	static class Root {
-
-	}
-
 	record Receipt(CompletableFuture<String> mail) {
 	}
 
@@ -406,21 +294,6 @@ class UpgradeStepsTests {
 		@DistributedLock(name = "outbox", waitTime = "0")
 		Receipt queue(CompletableFuture<String> mail) {
 			return new Receipt(mail);
-		}
-
-		@DistributedLock(name = "orders", key = "order-#{#id}")
-		LockKey template(long id) {
-			return LockContext.current().key();
-		}
-
-		@DistributedLock(name = "user", key = "#id")
-		LockKey user(long id) {
-			return LockContext.current().key();
-		}
-
-		@DistributedLock(key = "'newsletter:' + #id")
-		LockKey newsletter(long id) {
-			return LockContext.current().key();
 		}
 
 	}
@@ -499,104 +372,6 @@ class UpgradeStepsTests {
 				}
 			});
 			return 0;
-		}
-
-	}
-
-	@Retention(RetentionPolicy.RUNTIME)
-	@DistributedLock
-	@interface Unnamed {
-
-		String audit();
-
-	}
-
-	@Retention(RetentionPolicy.RUNTIME)
-	@DistributedLock(name = "imports")
-	@interface Named {
-
-		String audit();
-
-	}
-
-	@Retention(RetentionPolicy.RUNTIME)
-	@DistributedLock
-	@interface Aliased {
-
-		@AliasFor(annotation = DistributedLock.class, attribute = "key")
-		String audit();
-
-	}
-
-	static class UnnamedImports {
-
-		@Unnamed(audit = "Import of #{#file}")
-		void run(String file) {
-		}
-
-	}
-
-	static class Imports {
-
-		@Named(audit = "Import of #{#file}")
-		LockKey named(String file) {
-			return LockContext.current().key();
-		}
-
-		@Aliased(audit = "Import of #{#file}")
-		LockKey aliased(String file) {
-			return LockContext.current().key();
-		}
-
-	}
-
-	static class QuotedParameter {
-
-		@DistributedLock(name = "orders", key = "'order-#id'")
-		void pay(long id) {
-		}
-
-	}
-
-	@Transactional
-	static class MixedSavings {
-
-		@DistributedLock(name = "savings", key = "#id", inTransaction = true)
-		void withdraw(long id) {
-		}
-
-		@DistributedLock(name = "savings", key = "#id")
-		void deposit(long id) {
-		}
-
-	}
-
-	@Transactional
-	static class Savings {
-
-		@DistributedLock(name = "savings", key = "#id", inTransaction = true)
-		long withdraw(long id) {
-			return id;
-		}
-
-		@DistributedLock(name = "savings", key = "#id", inTransaction = true)
-		long deposit(long id) {
-			return id;
-		}
-
-		@DistributedLock(name = "reports", key = "#id")
-		long report(long id) {
-			return id;
-		}
-
-	}
-
-	static class Charges {
-
-		@Transactional
-		@Idempotent(name = "charges", key = "#key", ignore = "work")
-		int charge(String key, Supplier<Integer> work) {
-			return work.get();
 		}
 
 	}
