@@ -340,6 +340,33 @@ class JdbcStoreIntegrationTests {
 			.satisfies((ex) -> assertThat(ex.isRetryable()).isFalse());
 	}
 
+	/** The test has its own database, because other tests need these functions. */
+	@Test
+	void userWithRevokedFunctionsAcquiresLocksOnceSetConfigIsAllowed() {
+		String name = "r" + this.table;
+		try (HikariDataSource server = Database.POSTGRESQL.pool(1)) {
+			Database.execute(server, "create database " + name);
+			Database.execute(server, "create role " + name + " login");
+		}
+		String url = Database.POSTGRESQL.url().replaceFirst("(//[^/]+/)[^?]*", "$1" + name);
+		HikariDataSource operator = Database.POSTGRESQL.pool(10, (config) -> config.setJdbcUrl(url));
+		storeWithTable(operator);
+		Database.execute(operator, "grant select, insert, update, delete on " + this.table + " to " + name);
+		Database.execute(operator, "revoke execute on function set_config(text, text, boolean), "
+				+ "pg_advisory_xact_lock(int, int) from public");
+		JdbcLockStore store = store(Database.POSTGRESQL.pool(10, (config) -> {
+			config.setJdbcUrl(url);
+			config.setUsername(name);
+		}));
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> acquire(store, "one"))
+			.withMessageContaining("set_config");
+		Database.execute(operator, "grant execute on function set_config(text, text, boolean) to " + name);
+		long token = acquire(store, "one");
+		assertThat(await(store.acquire(command("two")))).isInstanceOf(Denied.class);
+		assertThat(await(store.renew(KEY, "one", token, Duration.ofMinutes(1)))).isTrue();
+		assertThat(await(store.release(KEY, "one", token))).isTrue();
+	}
+
 	/** Like CockroachDB, which uses the PostgreSQL protocol. */
 	@Test
 	void databaseWithoutNotificationsNeedsTheOptionThatSaysSo() {

@@ -107,6 +107,24 @@ class EvictionIntegrationTests {
 		assertLocksSurvive(List.of(server), store(one, RecoveryOptions.DISABLED), store(two, RecoveryOptions.DISABLED));
 	}
 
+	/** An instance of an earlier version has given the roster an expiry. */
+	@Test
+	void rosterLosesItsExpiryOnceTheUserMayPersistIt() {
+		String roster = "lock:{b00}:roster";
+		RedisServer server = closing(RedisServer.start("--maxmemory-policy", "volatile-lru"));
+		server.send("ACL", "SETUSER", "default", "-persist");
+		LockStore store = store(Clients.connect(server), RecoveryOptions.DEFAULTS);
+		assertThat(attempt(store, 0, "holder")).isInstanceOf(Acquired.class);
+		assertThat(server.send("EXPIRE", roster, "3600")).isEqualTo(1L);
+		Awaitility.await("a heartbeat that sets its own expiry")
+			.atMost(TIMEOUT)
+			.untilAsserted(() -> assertThat((Long) server.send("TTL", roster)).isBetween(1L, 60L));
+		server.send("ACL", "SETUSER", "default", "+persist");
+		Awaitility.await("a heartbeat that removes the expiry")
+			.atMost(TIMEOUT)
+			.untilAsserted(() -> assertThat(server.send("TTL", roster)).isEqualTo(-1L));
+	}
+
 	@Test
 	void locksSurviveWithANameMapper() {
 		RedisServer server = closing(RedisServer.start("--maxmemory-policy", "volatile-lru"));
