@@ -43,6 +43,29 @@ internal class UpgradeStepsTests {
 		eventually { !isHeld() }
 	}
 
+	/** Without the lock, the lookup finds nothing, because the canceled call has not committed yet. */
+	@Test
+	fun retryLooksUpTheOutcomeOfACanceledCallUnderTheLock() = scenario {
+		val deposit = mono {
+			plain.suspending(key) {
+				if ("deposit" !in stored) {
+					gates.await("work")
+					callee.mono(key, write("deposit")).awaitSingleOrNull()
+				}
+			}
+		}
+		val canceled = deposit.toFuture()
+		val work = gate("work")
+		canceled.cancel(true)
+		val retry = deposit.toFuture()
+		eventually { application.monitor.waiting().isNotEmpty() }
+		assertThat(stored).isEmpty()
+		gates.open(work)
+		gates.open(gate("commit"))
+		retry.result()
+		assertThat(stored).containsExactly("deposit")
+	}
+
 	@Test
 	fun failureIsRecordedAfterTheLossHasBeenCaught() = scenario {
 		val call = transactional.mono(key, write("deposit").then(gates.mono("work")))
