@@ -15,8 +15,11 @@
  */
 package dev.distributedlock.upgrade;
 
+import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -28,9 +31,13 @@ import dev.distributedlock.idempotency.Idempotent;
 import dev.distributedlock.internal.Sha256;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.annotation.AliasFor;
 import org.springframework.core.env.StandardEnvironment;
@@ -44,6 +51,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
  * Follows the upgrade steps in {@code CHANGELOG.md} for the mistakes that fail at
  * startup.
  */
+@ExtendWith(OutputCaptureExtension.class)
 class StartupStepsTests {
 
 	private static final String WITHOUT_DATABASE = "redis|jdbc|jpa|hibernate|idempotency|jackson";
@@ -72,6 +80,12 @@ class StartupStepsTests {
 	}
 
 	@Test
+	void variableThatIsMeantAsTheSecretGetsItsName() {
+		withVariable("DISTRIBUTEDLOCK_SECRET").run().close();
+		assertThat(Sha256.fingerprint("42")).isEqualTo(Sha256.hmac("shop-locks", "42"));
+	}
+
+	@Test
 	void parameterIsWrittenAsATemplate() {
 		assertFailsAtStartup(Applications.without(WITHOUT_DATABASE, QuotedParameter.class), "order-#{#id}");
 		try (ConfigurableApplicationContext context = Applications.without(WITHOUT_DATABASE, Keys.class).run()) {
@@ -97,7 +111,7 @@ class StartupStepsTests {
 	}
 
 	@Test
-	void unresolvedSecretIsListedInTheOtherSecrets() {
+	void unresolvedSecretIsListedInTheOtherSecrets(@TempDir Path directory, CapturedOutput output) throws IOException {
 		String database = "spring.datasource.url=jdbc:h2:mem:upgraded-secret;DB_CLOSE_DELAY=-1";
 		Supplier<SpringApplicationBuilder> application = () -> Applications.without(WITHOUT_JPA, Charges.class)
 			.properties(database, "distributed-lock.secret=${SHOP_SECRET}");
@@ -115,6 +129,15 @@ class StartupStepsTests {
 			.run()) {
 			assertThat(changed.getBean(Charges.class).charge("key", () -> 2)).isOne();
 		}
+		Path file = Files.writeString(directory.resolve("secrets.properties"), """
+				SHOP_SECRET=the intended secret
+				distributed-lock.idempotency.other-secrets=\\\\${SHOP_SECRET}
+				""");
+		int before = output.length();
+		try (ConfigurableApplicationContext changed = application.get().run("--spring.config.import=" + file.toUri())) {
+			assertThat(changed.getBean(Charges.class).charge("key", () -> 3)).isOne();
+		}
+		assertThat(output.toString().substring(before)).contains("other-secrets' contains a placeholder");
 	}
 
 	private static SpringApplicationBuilder withVariable(String name) {

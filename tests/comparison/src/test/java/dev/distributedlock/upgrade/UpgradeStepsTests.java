@@ -18,6 +18,8 @@ package dev.distributedlock.upgrade;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -29,6 +31,7 @@ import dev.distributedlock.LockOperations;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.annotation.WhenBusy;
+import dev.distributedlock.idempotency.IdempotencyMismatchException;
 import dev.distributedlock.idempotency.Idempotent;
 import dev.distributedlock.idempotency.ResultNotReplayableException;
 import jakarta.persistence.Entity;
@@ -48,6 +51,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.ResponseEntity;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.reactive.AbstractReactiveTransactionManager;
@@ -55,6 +59,8 @@ import org.springframework.transaction.reactive.GenericReactiveTransaction;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -211,6 +217,20 @@ class UpgradeStepsTests {
 	}
 
 	@Test
+	void usersOfTheContainerHaveTheirNameInTheKeyOrRandomKeys() {
+		assertThat(as("ann", () -> payments.pay("shop", "rent", () -> 1))).isOne();
+		assertThatExceptionOfType(IdempotencyMismatchException.class)
+			.isThrownBy(() -> as("bob", () -> payments.pay("shop", "rent", () -> 2)));
+		Map.of("ann", 3, "bob", 4).forEach((user, amount) -> {
+			assertThat(as(user, () -> payments.pay(user, "rent", () -> amount))).isEqualTo(amount);
+			assertThat(as(user, () -> payments.pay(user, "rent", () -> 0))).isEqualTo(amount);
+			String random = UUID.randomUUID().toString();
+			assertThat(as(user, () -> payments.pay("shop", random, () -> amount))).isEqualTo(amount);
+			assertThat(as(user, () -> payments.pay("shop", random, () -> 0))).isEqualTo(amount);
+		});
+	}
+
+	@Test
 	void methodMasksWhatTheTableMustNotHold() {
 		payments.typedCard("in the aspect", "4111-1234");
 		payments.typedCard("in the method", Card.mask("5500-1234"));
@@ -238,6 +258,18 @@ class UpgradeStepsTests {
 			assertThat(call.call()).isEqualTo(1);
 		}
 		assertThat(runs).hasValue(1);
+	}
+
+	private static int as(String user, Supplier<Integer> call) {
+		MockHttpServletRequest request = new MockHttpServletRequest();
+		request.setUserPrincipal(() -> user);
+		RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(request));
+		try {
+			return call.get();
+		}
+		finally {
+			RequestContextHolder.resetRequestAttributes();
+		}
 	}
 
 	record Receipt(CompletableFuture<String> mail) {
