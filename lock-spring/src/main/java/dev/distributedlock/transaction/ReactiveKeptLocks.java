@@ -89,8 +89,7 @@ final class ReactiveKeptLocks implements TransactionSynchronization, Ordered {
 			this.locks.setSuspended(true);
 			this.locks.committedMeanwhile();
 			if (this.stopWatching == null) {
-				// R2dbcTransactionManager resets this flag at the end, but does not set
-				// it.
+				// R2dbcTransactionManager resets this flag without setting it.
 				this.resources.forEach((resource) -> resource.setSynchronizedWithTransaction(true));
 				watch();
 			}
