@@ -30,12 +30,15 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.BeanSerializer;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import com.fasterxml.jackson.databind.ser.impl.FailingSerializer;
 import com.fasterxml.jackson.databind.ser.impl.SimpleFilterProvider;
 import com.fasterxml.jackson.databind.ser.std.IterableSerializer;
+import com.fasterxml.jackson.databind.ser.std.RawSerializer;
 import dev.distributedlock.idempotency.ResultJson.ResponseWriter;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -89,7 +92,7 @@ final class Jackson2Responses {
 			}
 			return copy.disable(SerializationFeature.INDENT_OUTPUT, SerializationFeature.CLOSE_CLOSEABLE)
 				.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-				.registerModule(new SimpleModule("stored-results").setSerializerModifier(new NoOneShotValues()));
+				.registerModule(new SimpleModule("stored-results").setSerializerModifier(new SpecialValues()));
 		}
 
 		static List<ResponseWriter> all(BeanFactory beans) {
@@ -129,13 +132,18 @@ final class Jackson2Responses {
 
 	}
 
-	private static final class NoOneShotValues extends BeanSerializerModifier {
+	/** Replaces the serializers that would consume a value, or miss its content. */
+	private static final class SpecialValues extends BeanSerializerModifier {
 
 		private static final long serialVersionUID = 1L;
 
 		@Override
 		public JsonSerializer<?> modifySerializer(SerializationConfig config, BeanDescription bean,
 				JsonSerializer<?> serializer) {
+			// The getters of a tree of Jackson 3 show none of its values.
+			if (serializer instanceof BeanSerializer && JsonNode.class.isAssignableFrom(bean.getBeanClass())) {
+				return new RawSerializer<>(JsonNode.class);
+			}
 			boolean oneShot = serializer instanceof IterableSerializer || StorageMapper.isOneShot(bean.getBeanClass());
 			return oneShot ? new FailingSerializer("It can be read only once") : serializer;
 		}

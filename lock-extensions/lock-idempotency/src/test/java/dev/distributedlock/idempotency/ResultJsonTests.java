@@ -288,6 +288,18 @@ class ResultJsonTests {
 		assertThat(replay(Filtered.class, new Filtered(7, "4111"))).isEqualTo(new Filtered(7, replayed));
 	}
 
+	/** Jackson 2 takes such a tree for a bean, whose getters show none of its values. */
+	@Test
+	void treeOfJackson3IsReplayedWholeInAnApplicationWithJackson2() {
+		this.json = new ResultJson(JsonMapper.shared(), Jackson2Responses.find(new DefaultListableBeanFactory(),
+				new MockEnvironment().withProperty("spring.http.converters.preferred-json-mapper", "jackson2")));
+		for (String text : List.of("{\"id\":1,\"amount\":1.5,\"to\":{\"name\":\"Ann\"}}", "[1234,\"a\"]", "\"paid\"")) {
+			JsonNode tree = JsonMapper.shared().readTree(text);
+			assertThat((Object) replay(JsonNode.class, tree)).hasToString(text);
+			assertThat((Object) replay(Webhook.class, new Webhook(7, tree)).payload()).hasToString(text);
+		}
+	}
+
 	@SuppressWarnings("unchecked")
 	private <T> T replay(Type type, T answer) {
 		return (T) this.json.read(returning(type), write(returning(type), answer));
@@ -351,6 +363,9 @@ class ResultJsonTests {
 	}
 
 	record Receipt(long orderNumber) {
+	}
+
+	record Webhook(long id, JsonNode payload) {
 	}
 
 	record LaterReceipt(long orderNumber, int points) {
